@@ -120,7 +120,7 @@ class BackupRoutesTest {
         String response = awaitResponse(submit(backupRequest("b1", "\"table_names\":[\"users\",\"none\"]")));
 
         assertThat(response)
-                .isEqualTo(problem(404, "There is no table 'none' that exists. Choose from: orders, users."));
+                .isEqualTo(problem(404, "There is no table 'none' to back up. Choose from: orders, users."));
         assertThat(node.jobs("backup")).isEmpty();
         assertThat(node.stored("b1").names()).isEmpty();
     }

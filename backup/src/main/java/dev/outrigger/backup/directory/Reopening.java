@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
@@ -326,7 +325,7 @@ final class Reopening implements ClosedTables {
     private void openUnderLock(Closed due) throws Exception {
         Optional<Lock> lock = settings.writeLock.map(locks -> locks.apply(due.table));
         if (lock.isPresent() && !lock.get().tryLock(LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-            throw new TimeoutException("Another thread of the application holds the writeLock of the table.");
+            throw new TableException("Another thread of the application holds the writeLock of the table.");
         }
         try {
             if (begin(due)) {

@@ -8,7 +8,6 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -254,7 +253,7 @@ final class Subdirectories extends DataDirectory {
             reason = Optional.of("it is a file");
         }
         return reason.isPresent()
-                ? reason.map(why -> Sentences.join(describeTaken(table, why), RENAME))
+                ? reason.map(why -> describeTaken(table, why))
                 : renameRules().check(table, realDirectory(table)).map(RestoreObstacle::describe);
     }
 
@@ -279,7 +278,7 @@ final class Subdirectories extends DataDirectory {
 
     /** @param why a clause, such as "it holds backups" */
     static String describeTaken(TableName table, String why) {
-        return "A restore may not replace " + quoted(table.value()) + " in the data directory, which is no table: " + why + ".";
+        return "A restore may not replace " + quoted(table.value()) + " in the data directory, which is no table: " + why + ". " + RENAME;
     }
 
     private RenameRules renameRules() throws IOException {

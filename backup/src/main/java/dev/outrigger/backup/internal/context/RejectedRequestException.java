@@ -5,12 +5,13 @@ import dev.outrigger.backup.internal.manifest.Deletion;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.log.ExpectedFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Thrown when a request is rejected and nothing was changed. The message is for clients. */
-public final class RejectedRequestException extends Exception {
+public final class RejectedRequestException extends Exception implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
 

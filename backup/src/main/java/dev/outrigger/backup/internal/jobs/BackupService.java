@@ -120,7 +120,7 @@ public final class BackupService {
         }
         for (TableName table : requested) {
             if (!existing.contains(table)) {
-                throw RejectedRequestException.noTable(Reason.NOT_FOUND, table, "that exists", existing.stream());
+                throw RejectedRequestException.noTable(Reason.NOT_FOUND, table, "to back up", existing.stream());
             }
         }
     }

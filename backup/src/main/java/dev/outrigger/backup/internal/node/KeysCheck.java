@@ -46,7 +46,7 @@ public final class KeysCheck implements HealthCheck {
                 .orElseGet(() -> fit(status));
         List<String> notes = Stream.concat(recipients.notes().stream(), status.notes().stream())
                 .toList();
-        return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
+        return notes.isEmpty() ? result : result.withDetail("notes", String.join(" ", notes));
     }
 
     /** The public keys are details, since 16 of them are too long for a message. */

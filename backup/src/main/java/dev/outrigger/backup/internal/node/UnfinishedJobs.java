@@ -53,7 +53,7 @@ public final class UnfinishedJobs {
         }
         String time = job.due().isAfter(now) ? " until " + ReadableUnits.time(job.due()) : "";
         return name(job) + " waits" + time
-                + job.lastError().map(error -> ": " + error).orElse("");
+                + job.lastError().map(error -> " (" + error + ")").orElse("");
     }
 
     private static String name(Task job) {

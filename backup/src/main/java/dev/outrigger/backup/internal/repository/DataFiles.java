@@ -83,7 +83,7 @@ public final class DataFiles {
                 "This node cannot restore or test the backup, which is encrypted to " + String.join(" or ", recipients.keys())
                         + ": it has " + (own.isEmpty() ? "no private key" : "only the private key of " + String.join(", ", own)),
                 "Put a private key that fits into its backup-identity-file, which is identityFile() or decryptWith() in code",
-                keys.notes().isEmpty() ? "" : "Note: " + String.join("; ", keys.notes()));
+                String.join(" ", keys.notes()));
     }
 
     private synchronized Identities identities(Recipients needed) {
@@ -161,7 +161,7 @@ public final class DataFiles {
 
     /** Returns the reason for a damaged file that is encrypted. It is stored at the location, so it quotes nothing of the content. */
     static String undecryptable(BackupFile file) {
-        return "file: " + file.name() + " cannot be decrypted, or is not the one that the manifest vouches for";
+        return "file: " + file.name() + " cannot be decrypted, or has changed since it was written";
     }
 
     /** Reads every stored byte of a file, and tells whether it has the expected length and hash. Needs no key. */

@@ -56,9 +56,9 @@ class UnfinishedJobsTest {
     void aJobThatWaitsSaysForWhatThereAndInOneLineOfTheLog() {
         String id = jobs.enqueue("backup", "").id().value();
         jobs.tick();
-        assertThat(line()).isEqualTo("backup waits until 2026-11-21 12:00:10 UTC: the store does not answer");
+        assertThat(line()).isEqualTo("backup waits until 2026-11-21 12:00:10 UTC (the store does not answer)");
         jobs.clock().advance(Duration.ofSeconds(10));
-        assertThat(line()).isEqualTo("backup waits: the store does not answer");
+        assertThat(line()).isEqualTo("backup waits (the store does not answer)");
         assertThat(log.lines())
                 .containsExactly("WARN The backup job waits, and is tried again. the store does not answer. task=" + id
                         + " type=backup attempt=1 reason=java.io.IOException: refused");
@@ -75,7 +75,7 @@ class UnfinishedJobsTest {
         }
         assertThat(line())
                 .startsWith(
-                        "backup waits until 2026-11-21 12:00:10 UTC: the store does not answer; restore waits until 2100-01-01 03:00:00 UTC; ");
+                        "backup waits until 2026-11-21 12:00:10 UTC (the store does not answer); restore waits until 2100-01-01 03:00:00 UTC; ");
     }
 
     @Test

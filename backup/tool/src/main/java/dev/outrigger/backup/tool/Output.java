@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.store.file.DiskErrors;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.text.IoCause;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -149,9 +150,10 @@ final class Output {
 
     /** Java reports a closed pipe only as a text, in the language of the process. */
     private static ToolException unwritable(IOException failure) {
+        IoCause cause = IoCause.of(failure);
         return new ToolException(
                 DiskErrors.isFull(failure) ? ExitCode.TARGET : ExitCode.CLOSED_PIPE,
-                DiskErrors.isFull(failure)
+                cause != IoCause.BROKEN && cause != IoCause.UNKNOWN
                         ? ToolException.explain("The output cannot be written", failure)
                         : "The output cannot be written: its reader has ended. Check the next command of the pipe.",
                 failure);

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
@@ -103,6 +104,12 @@ final class Reading {
         List<Finding> unread = found.stream().filter(finding -> finding.state().equals(UNREAD)).toList();
         String ofAll = " of " + Wording.count(parts.size(), "file");
         int damaged = found.size() - unread.size();
+        if (found.stream().anyMatch(finding -> finding.reason().endsWith(CorruptArchiveException.LATER_VERSION))) {
+            throw new ToolException(
+                    ExitCode.DAMAGED,
+                    "Backup " + backup.id().clientId() + " has files in a newer format, which may be intact."
+                            + " Use the version of the tool that has made the backup, or a later one.");
+        }
         if (damaged > 0) {
             throw new ToolException(
                     ExitCode.DAMAGED,

@@ -56,9 +56,9 @@ final class Selection {
     }
 
     private static String lacking(ManifestTable failed) {
-        return Sentences.join(
-                "The backup is partial: it lacks table '" + failed.name() + "', which failed when the backup was made",
-                "The error was: \"" + failed.error().orElseThrow() + "\"");
+        // In quotes, since the remedy in it was for the node.
+        return "The backup is partial: it lacks table '" + failed.name() + "', which failed when the backup was made."
+                + " The error was: \"" + Sentences.join(failed.error().orElseThrow()) + "\"";
     }
 
     /** People also copy the name from that of a file. */

@@ -150,8 +150,9 @@ final class StoppedNode implements AutoCloseable {
     private static String reword(String obstacle) {
         return obstacle.replace("Start the node in another directory", "Run the tool in another directory")
                 .replace("; until then, restore the table under another name", "")
-                .replace("Restore the table under another name, with rename in the request", "Move that entry out of the data directory")
+                .replace("Restore the table under another name, with rename in the request", "If it is a file or holds backups, move it away. Otherwise get the table's files with the command extract")
                 .replace(", or use another name", "")
+                .replace("Use a name without a slash, and without a dot at its start", "Get its files with the command extract")
                 .replace(
                         "Stop the node, move the files of the engine into a new directory within the present one,"
                                 + " and start the node with that directory",

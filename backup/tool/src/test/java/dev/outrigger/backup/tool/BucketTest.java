@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BucketTest extends ToolTestBase {
 
@@ -153,6 +155,24 @@ class BucketTest extends ToolTestBase {
 
         assertThat(s3("verify" + AT + "b1").failed(ExitCode.STORE, "Thaw").err())
                 .contains(archives);
+    }
+
+    /** The tool replaces words of the library, so this fails if those change. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "InvalidAccessKeyId | AWS_ACCESS_KEY_ID or the AWS profile, and that --s3-endpoint names",
+                "ExpiredToken | AWS_SESSION_TOKEN or the AWS profile.",
+                "NoSuchBucket | does not exist. Correct the location or --s3-endpoint.",
+                "KMS.DisabledException | the key in which the backup is encrypted exists",
+                "SomethingElse | The option --verbose shows its message."
+            })
+    void aRemedyNamesOnlyWhatTheToolHas(String code, String remedy) {
+        bucket.refusals.put("prod/b1-cluster-metadata.json", code);
+
+        assertThat(s3("show" + AT + "b1").failed(ExitCode.STORE, remedy).err())
+                .doesNotContain("S3Settings", "The log", " s3-", "..");
     }
 
     @Test

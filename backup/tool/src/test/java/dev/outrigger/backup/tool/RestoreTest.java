@@ -137,7 +137,9 @@ class RestoreTest extends RestoreTestBase {
     void aNameThatNoDirectoryTableHasIsRefusedBeforeAnythingChanges(String name) throws Exception {
         backUp("b1", name, "orders");
 
-        restore("b1").failed(ExitCode.USAGE, "cannot take this backup", name);
+        assertThat(restore("b1").failed(ExitCode.USAGE, "cannot take this backup", name, "command extract").err())
+                .as("the tool cannot rename a table")
+                .doesNotContain("another name", "Use a name");
         Files.createDirectories(data(""));
         restore("b1").failed(ExitCode.USAGE, "cannot take this backup", name);
 

@@ -217,7 +217,7 @@ final class BackupClientsTest {
     void anUnknownTableIsNamedAndNothingIsWritten() {
         Answer refused = curl.post("/api/v1/backup", order("wrong", ",\"table_names\":[\"upper\",\"nobody\"]"));
         assertThat(refused.status()).isEqualTo(404);
-        assertThat(refused.body()).contains("There is no table 'nobody' that exists.");
+        assertThat(refused.body()).contains("There is no table 'nobody' to back up.");
         assertThat(location.names()).noneMatch(name -> name.contains("wrong"));
         assertThat(restore("wrong").status()).isEqualTo(404);
         backUp("half", ",\"table_names\":[\"upper\"]");
