@@ -67,9 +67,9 @@ public final class LogEntry {
         return this;
     }
 
-    /** Returns the message for a log that writes the pairs into the line. */
-    String briefOr(String message) {
-        return briefMessage == null ? message : briefMessage;
+    @Nullable
+    String briefMessage() {
+        return briefMessage;
     }
 
     @Nullable

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -50,13 +51,24 @@ public final class LogText {
                 .filter(other -> !seen.contains(other))
                 .map(other -> onOneLine(other, seen))
                 .toList();
-        if (!hasControl(failure) && Objects.equals(cause, safeCause) && suppressed.equals(safeSuppressed)) {
+        Optional<String> text = textOf(failure);
+        boolean printable = text.isPresent() && !hasControl(text.get());
+        if (printable && Objects.equals(cause, safeCause) && suppressed.equals(safeSuppressed)) {
             return failure;
         }
-        Throwable copy = new Throwable(onOneLine(failure.toString()), safeCause);
+        Throwable copy = new Throwable(onOneLine(text.orElse(failure.getClass().getName())), safeCause);
         copy.setStackTrace(failure.getStackTrace());
         safeSuppressed.forEach(copy::addSuppressed);
         return copy;
+    }
+
+    /** Is empty if the exception of a host throws when it is asked for its message. */
+    private static Optional<String> textOf(Throwable failure) {
+        try {
+            return Optional.of(failure.toString());
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     private static boolean hasControl(Object value) {

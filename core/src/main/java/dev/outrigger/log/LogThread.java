@@ -38,8 +38,8 @@ final class LogThread extends Thread {
     }
 
     void write(String name, Level level, String fullMessage, LogEntry entry) {
-        boolean showsPairs = !HAS_KEY_VALUE_PAIRS || KeyValueLogger.writesPairsIntoLine(logger(name), level);
-        String message = showsPairs ? entry.briefOr(fullMessage) : fullMessage;
+        String brief = entry.briefMessage();
+        String message = brief != null && writesPairsIntoLine(name, level) ? brief : fullMessage;
         entry.values().replaceAll(LogText::valueOnOneLine);
         Throwable cause = entry.cause();
         Optional<String> line = cause == null ? Optional.empty() : FailureLine.of(message, cause);
@@ -65,6 +65,10 @@ final class LogThread extends Thread {
             }
         }
         send(name, level, format, arguments);
+    }
+
+    private boolean writesPairsIntoLine(String name, Level level) {
+        return !HAS_KEY_VALUE_PAIRS || KeyValueLogger.writesPairsIntoLine(logger(name), level);
     }
 
     private void sendStack(String name, @Nullable Throwable expected) {

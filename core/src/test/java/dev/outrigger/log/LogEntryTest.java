@@ -49,6 +49,6 @@ class LogEntryTest {
         // Like slf4j-simple, this logger knows nothing of pairs.
         assertThat(KeyValueLogger.writesPairsIntoLine(NOPLogger.NOP_LOGGER, org.slf4j.event.Level.WARN))
                 .isTrue();
-        assertThat(entry.briefOr("disk is unhealthy: full")).isEqualTo("Changed.");
+        assertThat(entry.briefMessage()).isEqualTo("Changed.");
     }
 }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import dev.outrigger.testing.Timeouts;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -19,6 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class LogTest {
+
+    private static final StackTraceElement HOST = new StackTraceElement("com.acme.Engine", "open", null, -1);
+    private static final StackTraceElement JAVA =
+            new StackTraceElement(null, "java.base", null, "java.io.File", "write", null, -1);
 
     @RegisterExtension
     private final LogCapture events = LogCapture.of("outrigger.test", Level.INFO);
@@ -90,6 +95,83 @@ class LogTest {
         log.warn("failed", new IOException("cannot open", new NullPointerException()));
 
         assertThat(events.events().get(0).getThrowableProxy()).isNotNull();
+    }
+
+    @Test
+    void anIoExceptionOfTheHostKeepsItsStack() {
+        log.warn("failed", thrownAt(new IOException("segment 7 timed out"), HOST));
+        log.warn("failed", thrownAt(new IOException("segment 7", new AccessDeniedException("/a")), HOST));
+        log.warn("failed", thrownAt(new EOFException(), JAVA, HOST));
+
+        assertThat(events.events()).hasSize(3).allMatch(event -> event.getThrowableProxy() != null);
+    }
+
+    @Test
+    void aFullDiskIsOneLineAlsoIfTheHostMeetsIt() {
+        log.warn("Cannot write.", thrownAt(new IOException("No space left on device"), JAVA, HOST));
+
+        assertThat(events.lines()).containsExactly("WARN Cannot write. [IOException: No space left on device]");
+    }
+
+    @Test
+    void aLineThatHasThePathStillNamesTheCause() {
+        log.warn("Cannot delete /a.", new AccessDeniedException("/a"));
+        log.warn("Cannot delete /a: permission is denied.", new AccessDeniedException("/a"));
+
+        assertThat(events.lines())
+                .containsExactly(
+                        "WARN Cannot delete /a. [AccessDeniedException]",
+                        "WARN Cannot delete /a: permission is denied.");
+    }
+
+    @Test
+    void theMessageOfOurOwnWrapperStays() {
+        log.warn("Job 7 has failed", new IOException("The file a ends too early.", new EOFException()));
+
+        assertThat(events.lines()).containsExactly("WARN Job 7 has failed. The file a ends too early. [EOFException]");
+    }
+
+    @Test
+    void aBugInTheCleanupAfterAnExpectedFailureKeepsItsStack() {
+        for (Exception later : List.of(new NullPointerException(), new IOException(), new InterruptedException())) {
+            Exception failure = new Refusal("The store refuses.", new IOException());
+            failure.addSuppressed(later);
+            log.warn("failed", failure);
+        }
+
+        assertThat(events.events())
+                .map(event -> event.getThrowableProxy() != null)
+                .containsExactly(true, false, false);
+    }
+
+    @Test
+    void aVeryLongTextOfACauseIsCut() {
+        log.warn("failed", new IOException("x".repeat(100_000)));
+
+        assertThat(events.lines().get(0)).hasSizeLessThan(2_100);
+    }
+
+    @Test
+    void anExceptionWhoseMessageThrowsDoesNotCostTheEvent() {
+        log.warn("first", new Faulty());
+        log.warn("second", new Refusal("The store refuses.", new Faulty()));
+
+        assertThat(events.lines()).containsExactly("WARN first", "WARN second. The store refuses. [Faulty]");
+        assertThat(events.events().get(0).getThrowableProxy().getMessage()).endsWith("Faulty");
+    }
+
+    private static Exception thrownAt(Exception failure, StackTraceElement... frames) {
+        failure.setStackTrace(frames);
+        return failure;
+    }
+
+    private static final class Faulty extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public String getMessage() {
+            throw new UnsupportedOperationException();
+        }
     }
 
     @Nested
