@@ -35,7 +35,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  */
 public enum IoCause {
     DISK_FULL("the disk is full", "Free space on that disk, or enlarge it.", "No space left on device", textOfFullDisk()),
-    QUOTA("the disk quota is used up", "Free space on that disk, or raise the quota.", "Disk quota exceeded"),
+    QUOTA("the disk quota is used up", "Free space on that disk, or raise the quota.", "quota exceeded", "Quota exceeded"),
     DENIED(
             "permission is denied",
             "Check the owner and the permissions, which must give access to the user of this process.",
@@ -109,14 +109,15 @@ public enum IoCause {
 
     /** Linux has a device that is always full. The C libraries of other systems do not translate this text. */
     private static String textOfFullDisk() {
+        String english = "No space left on device";
         try (OutputStream full = Files.newOutputStream(Path.of("/dev/full"), WRITE)) {
             full.write(0);
         } catch (FileSystemException | RuntimeException | OutOfMemoryError e) {
             // There is no such device. After an error, this class would be unusable until the end of the process.
         } catch (IOException e) {
-            return String.valueOf(e.getMessage());
+            return Objects.requireNonNullElse(e.getMessage(), english);
         }
-        return "No space left on device";
+        return english;
     }
 
     /** Returns the cause of a failure. The innermost exception that tells one decides, since it is the most exact. */
