@@ -3,6 +3,7 @@ package dev.outrigger.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,8 @@ class ExcerptTest {
     private static final String CALLER = "Table orders was not backed up.";
     private static final String CAUSE = "Cannot connect to http://store:9000: the connection is refused.";
     private static final String REMEDY = "Check s3-endpoint, and that the store is running.";
+    private static final String REQUEST =
+            "DELETE /api/v1/changed-files/%7Btable%7D?location=s3://bucket/backups&version=" + "7".repeat(60);
 
     @Test
     void aTextThatFitsIsUnchanged() {
@@ -78,6 +81,36 @@ class ExcerptTest {
                 .hasSizeLessThanOrEqualTo(200)
                 .startsWith("The shards 7 on node n1")
                 .endsWith("8 were not backed up. " + CAUSE + " " + REMEDY);
+    }
+
+    @Test
+    void aRequestInARemedyStaysWhole() {
+        String remedy = "Send " + REQUEST + " to go on. Then wait.";
+        String text = CALLER + " " + CAUSE + " " + "Another attempt has failed in the same way. ".repeat(9) + remedy;
+
+        assertThat(Excerpt.of(text, 300)).isEqualTo(CALLER + " " + CAUSE + " … " + remedy);
+    }
+
+    @Test
+    void aPathInTheLastSentenceStaysWhole() {
+        String remedy = "Delete /var/lib" + "/directory".repeat(9) + ".";
+
+        assertThat(Excerpt.of("The shards " + "7 on node n1 and ".repeat(30) + "8 have failed. " + remedy, 220))
+                .hasSizeLessThanOrEqualTo(220)
+                .endsWith("8 have failed. " + remedy);
+    }
+
+    @Test
+    void aRequestIsThereOrLeftOutButNeverSplit() {
+        for (String text : List.of(REQUEST, "Send " + REQUEST + " now.", CAUSE + (" Send " + REQUEST).repeat(3))) {
+            for (int limit = 16; limit < text.length(); limit++) {
+                String excerpt = Excerpt.of(text, limit);
+
+                assertThat(excerpt).hasSizeLessThanOrEqualTo(limit);
+                assertThat(excerpt.replace(REQUEST.substring("DELETE ".length()), ""))
+                        .doesNotContain("/api", "%7B", "=", "777");
+            }
+        }
     }
 
     @Test
