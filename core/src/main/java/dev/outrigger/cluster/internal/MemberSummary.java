@@ -51,12 +51,17 @@ public record MemberSummary(
         return health == OverallStatus.DEGRADED && checksPass && shards.isPresent();
     }
 
-    /** Returns the JSON document. */
+    /** Returns the JSON document. It lacks the shards if other members would refuse it as too large. */
     public byte[] toJson() {
+        byte[] json = toJson(shards);
+        return json.length <= MAX_BYTES ? json : toJson(Optional.empty());
+    }
+
+    private byte[] toJson(Optional<ShardSummary> told) {
         return JsonWriter.object(json -> json.field("health", health.label())
                 .field("message", message)
                 .field("checks_pass", checksPass)
-                .optionalObject("shards", shards, (fields, summary) -> summary.write(fields))
+                .optionalObject("shards", told, (fields, summary) -> summary.write(fields))
                 .optionalObject("details", details, (fields, known) -> known.write(fields)));
     }
 

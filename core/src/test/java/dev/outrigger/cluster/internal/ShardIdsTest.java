@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,16 +43,35 @@ class ShardIdsTest {
 
     @Test
     void everySecondOf65536ShardsFitsIntoASummary() {
+        ShardSummary shards = everySecondOf65536Shards();
+        assertThat(shards.isShort()).isTrue();
+        MemberSummary summary = new MemberSummary(OverallStatus.ERROR, "", true, Optional.of(shards), Optional.empty());
+        assertThat(summary.toJson().length).isLessThan(MemberSummary.MAX_BYTES);
+        assertThat(MemberSummary.ofJson(summary.toJson())).contains(summary);
+    }
+
+    @Test
+    void aSummaryThatWouldBeTooLargeLacksOnlyItsShards() {
+        String text = "語".repeat(1_024);
+        List<MemberProblem> problems = Collections.nCopies(5, new MemberProblem("check:disk", text, text, ""));
+        Optional<MemberDetails> details =
+                Optional.of(new MemberDetails(false, false, 0, Optional.empty(), problems));
+        ShardSummary ids = everySecondOf65536Shards();
+        TreeMap<Integer, String> names = new TreeMap<>();
+        IntStream.range(0, 200).forEach(id -> names.put(id, "n".repeat(256)));
+        ShardSummary shards = new ShardSummary(ids.total(), ids.open(), ids.impaired(), ids.unavailable(), names);
+
+        byte[] json = new MemberSummary(OverallStatus.ERROR, "", false, Optional.of(shards), details).toJson();
+
+        assertThat(MemberSummary.ofJson(json))
+                .contains(new MemberSummary(OverallStatus.ERROR, "", false, Optional.empty(), details));
+    }
+
+    private static ShardSummary everySecondOf65536Shards() {
         BitSet ids = new BitSet();
         for (int id = 1; id < 65_536; id += 2) {
             ids.set(id);
         }
-        ShardSummary shards =
-                new ShardSummary(65_536, ShardIds.of(ids), ShardIds.of(ids), ShardIds.of(ids), new TreeMap<>());
-        assertThat(shards.isShort()).isTrue();
-        assertThat(new MemberSummary(OverallStatus.ERROR, "", true, Optional.of(shards), Optional.empty())
-                        .toJson()
-                        .length)
-                .isLessThan(MemberSummary.MAX_BYTES);
+        return new ShardSummary(65_536, ShardIds.of(ids), ShardIds.of(ids), ShardIds.of(ids), new TreeMap<>());
     }
 }
