@@ -39,8 +39,11 @@ function grouped(list) {
 function problem({ members, problems, reason, message, action, link }, view) {
     const names = members.filter(Boolean).join(', ');
     const subject = reason.match(/^(?:check:|gate:|(?=shards$))(.*)/)?.[1];
+    // A message may have many sentences, of which only the first is a heading.
+    const end = message.indexOf('. ') + 1 || message.length;
+    const [first, rest] = [message.slice(0, end), message.slice(end)];
     return h('li', {},
-        h('h2', {}, names && h('b', {}, `${names} `), subject ? `${subject}: ${message}` : message),
+        h('h2', {}, names && h('b', {}, `${names} `), subject ? `${subject}: ${first}` : first, rest && h('span', {}, rest)),
         beginnings(problems),
         action && h('p', { class: 'next' }, members.length > 1 && 'For each: ', action,
             link && [' ', h('a', { href: link }, 'More')],
