@@ -85,7 +85,7 @@ public final class ClientTable {
     private ClientStats at(int index) {
         ClientStats client = clients.getPlain(index);
         if (client == null) {
-            throw new IllegalStateException("client table: empty at " + index + " (expected: full)");
+            throw new IllegalStateException("A full table of clients has no client at " + index + ".");
         }
         return client;
     }

@@ -46,21 +46,22 @@ final class CertificateCheck implements HealthCheck {
         Instant now = clock.instant();
         Instant begin = start.get();
         if (now.isBefore(begin)) {
-            return HealthResult.unhealthy("the certificate of the sidecar is not valid before " + begin)
+            return HealthResult.unhealthy("The certificate of the sidecar is not valid before " + begin + ".")
                     .withAction(
                             "Look at the clock of this machine. If it is right, replace the certificate file and the key file.");
         }
         Instant end = expiry.get();
         if (!now.isBefore(end)) {
-            return HealthResult.unhealthy("the certificate of the sidecar expired at " + end)
+            return HealthResult.unhealthy("The certificate of the sidecar expired at " + end + ".")
                     .withAction(BuiltInReason.TLS_CERTIFICATE.action());
         }
         return stale.getAsBoolean()
                 ? HealthResult.unhealthy(
-                                "the files for TLS cannot be read or used. The certificate that was read before expires at "
-                                        + end)
+                                "The files for TLS cannot be read or used. The certificate that was read before expires at "
+                                        + end + ".")
                         .withAction(
-                                "Repair what the log outrigger.files says about them. The node may not start again until they are repaired.")
+                                "Check that they are readable and complete, and that the key belongs to the certificate."
+                                        + " The outrigger.files log says which is wrong. The node may not start again until they are repaired.")
                 : HealthResult.healthy();
     }
 }

@@ -61,6 +61,11 @@ public record PeerFault(String cause, String action) {
                 new PeerFault(
                         "the connection fails",
                         "Check that the member is running. At the level DEBUG, the outrigger.cluster log names the error.");
+            case DENIED ->
+                new PeerFault(
+                        "the system of this node forbids the connection",
+                        "Check that the member is running, and that the firewall and the network policy of this node allow"
+                                + " traffic to its sidecar's port.");
             case OPEN_FILES -> new PeerFault("too many files are open on this node", cause.remedy());
             default -> new PeerFault(cause.clause(), cause.remedy());
         };

@@ -72,11 +72,11 @@ final class ShardCounter implements ShardVisitor {
 
     private @Nullable String validate(int id, @Nullable ShardStatus status, @Nullable Leadership leadership) {
         if (id <= lastId) {
-            return "It reports shard " + id + (lastId < 0 ? "" : " after shard " + lastId)
+            return "it reports shard " + id + (lastId < 0 ? "" : " after shard " + lastId)
                     + ", but ids must ascend from 0 or higher.";
         }
         if (status == null || leadership == null) {
-            return "It reports shard " + id + " with null as its status or leadership.";
+            return "it reports shard " + id + " with null as its status or leadership.";
         }
         return null;
     }
@@ -99,7 +99,7 @@ final class ShardCounter implements ShardVisitor {
         }
         if (total < active) {
             throw new IllegalStateException(
-                    "It reports " + total + " shards in total, but " + active + " that are open on this node.");
+                    "it reports " + total + " shards in total, but " + active + " that are open on this node.");
         }
         return new ShardCounts(total, active, healthy, degraded, unavailable, leaderless);
     }

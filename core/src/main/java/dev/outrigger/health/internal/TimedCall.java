@@ -74,7 +74,10 @@ final class TimedCall<T> implements Runnable {
         try {
             executor.execute(this);
         } catch (RuntimeException | Error refused) {
-            result = newResult(Optional.empty(), "No thread could be started for the call (" + describe(refused) + ").", List.of());
+            String failure = refused instanceof OutOfMemoryError
+                    ? "No thread could be started for the call, because the process lacks memory or has too many threads."
+                    : "No thread could be started for the call, because its executor is full or shut down.";
+            result = newResult(Optional.empty(), failure, List.of());
             onEnd.run();
         }
         submitted = true;

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.security.cert.CertificateExpiredException;
@@ -151,6 +152,13 @@ class PeerCheckTest {
         assertThat(check.check().message().orElseThrow())
                 .startsWith("The member does not answer, because the connection is refused. Start the member.");
         assertThat(check.lastFailure().cause()).isEqualTo("the connection is refused");
+    }
+
+    @Test
+    void aConnectionThatAFirewallForbidsIsNoMatterOfFilePermissions() {
+        assertThat(PeerFault.of(new SocketException("Operation not permitted")).action())
+                .contains("firewall")
+                .doesNotContain("owner");
     }
 
     @Test

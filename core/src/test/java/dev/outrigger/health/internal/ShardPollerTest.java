@@ -248,26 +248,26 @@ class ShardPollerTest {
     @Test
     void idsOutOfOrderAreRefused() {
         shards.setStates(shard(7, HEALTHY), shard(3, HEALTHY));
-        assertDismissed("It reports shard 3 after shard 7, but ids must ascend from 0 or higher.");
+        assertDismissed("it reports shard 3 after shard 7, but ids must ascend from 0 or higher.");
     }
 
     @Test
     void aRepeatedIdIsRefused() {
         shards.setStates(shard(7, HEALTHY), shard(7, HEALTHY));
-        assertDismissed("It reports shard 7 after shard 7, but ids must ascend from 0 or higher.");
+        assertDismissed("it reports shard 7 after shard 7, but ids must ascend from 0 or higher.");
     }
 
     @Test
     void moreShardsThanTheTotalAreRefused() {
         shards.total(2);
-        assertDismissed("It reports 2 shards in total, but 3 that are open on this node.");
+        assertDismissed("it reports 2 shards in total, but 3 that are open on this node.");
     }
 
     @Test
     void aNegativeTotalIsRefused() {
         shards.setStates();
         shards.total(-1);
-        assertDismissed("It reports -1 shards in total, but 0 that are open on this node.");
+        assertDismissed("it reports -1 shards in total, but 0 that are open on this node.");
     }
 
     @Test
@@ -276,7 +276,7 @@ class ShardPollerTest {
         assertDismissed(
                 new ManualMonitor(HealthMonitor.builder()
                         .shards(visiting(visitor -> visitor.shard(0, null, Leadership.LOCAL, 0, 0, 0)))),
-                "It reports shard 0 with null as its status or leadership.");
+                "it reports shard 0 with null as its status or leadership.");
     }
 
     @Test
@@ -284,7 +284,7 @@ class ShardPollerTest {
         assertDismissed(
                 new ManualMonitor(HealthMonitor.builder()
                         .shards(visiting(visitor -> visitor.shard(-5, HEALTHY, Leadership.LOCAL, 0, 0, 0)))),
-                "It reports shard -5, but ids must ascend from 0 or higher.");
+                "it reports shard -5, but ids must ascend from 0 or higher.");
     }
 
     @Test

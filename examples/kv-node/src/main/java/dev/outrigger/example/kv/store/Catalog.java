@@ -103,7 +103,7 @@ record Catalog(List<CatalogEntry> entries) {
         byte[] record = JsonWriter.object(json -> json.field("version", VERSION).object("tables", this::writeTables));
         if (record.length > JsonReader.MAX_BYTES) {
             throw new IllegalStateException(
-                    "tables: " + entries.size() + " (expected: fewer, they do not fit the catalog)");
+                    "The catalog has no room for " + entries.size() + " tables. Drop tables that are not needed.");
         }
         return record;
     }

@@ -62,7 +62,7 @@ final class CheckpointRepair implements ReplicaRepair {
 
     private void fetch(GroupName group, String checkpoint, String name, long length, Path incoming) throws IOException {
         if (!Directories.isDatabaseFile(name) || name.contains("/")) {
-            throw new IOException("file: not usable (expected: one of a database)");
+            throw new IOException("the checkpoint of the leader names a file that does not belong to a database");
         }
         try (FileChannel file = FileChannel.open(incoming.resolve(name), CREATE_NEW, WRITE)) {
             long done = 0;
