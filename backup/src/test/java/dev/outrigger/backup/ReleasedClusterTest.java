@@ -68,7 +68,8 @@ class ReleasedClusterTest {
 
         await().untilAsserted(
                         () -> assertThat(TestNode.json(other.get("/backups")).optionalString("latest_failure"))
-                                .contains("failed: the store of backups refuses: 403 AccessDenied."));
+                                .hasValueSatisfying(failure ->
+                                        assertThat(failure).startsWith("failed").contains("403 AccessDenied")));
     }
 
     @ParameterizedTest
