@@ -88,7 +88,7 @@ class CatalogRoutesTest {
         assertThat(node.delete("/backups/b1?last=true&location=" + TEST_LOCATION))
                 .startsWith("507 ")
                 .contains("Raise the quota", "deletion of a backup needs a little free space", "remove by hand")
-                .doesNotContain("delete old");
+                .doesNotContainIgnoringCase("delete old");
     }
 
     @Test

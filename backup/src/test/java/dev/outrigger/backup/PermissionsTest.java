@@ -188,7 +188,7 @@ class PermissionsTest {
             assumeTrue(disk.isMounted(), "this process may not mount a file system");
 
             assertThat(node(0, "022", "data", "restore b1").get(0))
-                    .containsPattern("'sub/file-\\d+' cannot be written: No space left")
+                    .containsPattern("Cannot write the file 'sub/file-\\d+' of the restored table .*: the disk is full")
                     .doesNotContain("0/data");
         }
     }

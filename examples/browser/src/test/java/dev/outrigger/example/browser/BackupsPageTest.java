@@ -287,7 +287,7 @@ class BackupsPageTest {
         Files.move(directory.resolve("near"), directory.resolve("unmounted"));
         open("#/", "#facts a");
         assertThat(browser.text("#facts"))
-                .contains("Unknown", "/near", "its disk is not mounted")
+                .contains("Unknown", "/near", "for backups does not exist", "Mount its disk")
                 .doesNotContain("No backup has passed");
         browser.lookAt("location-gone");
     }

@@ -102,7 +102,7 @@ class LostVolumesTest {
         }
 
         loseVolume();
-        assertThat(init(10)).contains("no restore has ended the hold", "To restore real");
+        assertThat(init(10)).contains("no older backup has been restored since", "To restore real");
         init(0, "real");
         run(node -> await().until(() -> files(".*~hold~\\d+").isEmpty()));
 
@@ -155,7 +155,7 @@ class LostVolumesTest {
         runScheduled(this::awaitScheduledBackup);
 
         loseVolume();
-        assertThat(init(10)).contains("may be empty", "no restore has ended the hold");
+        assertThat(init(10)).contains("may be empty", "no older backup has been restored since");
     }
 
     @Test

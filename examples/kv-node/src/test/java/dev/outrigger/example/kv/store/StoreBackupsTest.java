@@ -302,8 +302,8 @@ class StoreBackupsTest {
 
         assertThatThrownBy(() -> backups.commit(upper.stage(backups, "r1", "lower", true)))
                 .isInstanceOf(StoreException.class)
-                .hasMessageStartingWith("shards of lower: [512-575, 576-639, ")
-                .hasMessageContaining(" (expected: [0-63, 64-127, ");
+                .hasMessageStartingWith("The backup has the shards of lower as [512-575, 576-639, ")
+                .hasMessageContaining(", but this node needs [0-63, 64-127, ");
     }
 
     @Test
@@ -316,7 +316,7 @@ class StoreBackupsTest {
                 whole.description(),
                 whole.shards().subList(0, 7));
 
-        assertThatThrownBy(() -> backups.commit(part)).hasMessageStartingWith("shards of lower: [0-63, ");
+        assertThatThrownBy(() -> backups.commit(part)).hasMessageStartingWith("The backup has the shards of lower as [0-63, ");
     }
 
     @Test
