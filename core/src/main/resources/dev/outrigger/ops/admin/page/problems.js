@@ -23,6 +23,9 @@ export function problems(state) {
 /** Without a token the node tells names only. */
 const namesOnly = ready => (ready?.reasons ?? []).map(reason => ({ reason: '', message: reason }));
 
+/** These messages continue the names of the members: "n2, n3 do not answer". */
+const plural = message => message.replace(/^does not answer/, 'do not answer').replace(/^is unreachable/, 'are unreachable');
+
 /** Joins the same problem of several members. */
 function grouped(list) {
     const groups = new Map();
@@ -33,7 +36,7 @@ function grouped(list) {
         group.members.push(each.member);
         groups.set(key, group);
     }
-    return [...groups.values()];
+    return [...groups.values()].map(group => (group.members.length > 1 ? { ...group, message: plural(group.message) } : group));
 }
 
 function problem({ members, problems, reason, message, action, link }, view) {

@@ -194,7 +194,7 @@ class ClusterPageTest {
     void aMinoritySaysThatTheOthersAreGone() {
         cluster.kill("n2");
         cluster.kill("n3");
-        assertFirstScreen("two-members-gone", "n1", "Unavailable", "n2, n3 does not answer", "Start the member");
+        assertFirstScreen("two-members-gone", "n1", "Unavailable", "n2, n3 do not answer", "Start the member");
         cluster.start("n2");
         cluster.start("n3");
     }
