@@ -185,7 +185,7 @@ class UpkeepCheckTest {
                         "b1-cluster-metadata.json", new StoreFaultException("bad sector", "disk", null)));
         operator.advance(Duration.ofMinutes(1));
 
-        assertThat(check()).contains("bad sector", "that backup may be intact");
+        assertThat(check()).contains("bad sector", "which may be intact");
     }
 
     @Test

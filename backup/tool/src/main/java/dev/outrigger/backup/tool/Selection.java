@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.verify.BackupPart;
-import dev.outrigger.text.Sentences;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ final class Selection {
     private static String lacking(ManifestTable failed) {
         // In quotes, since the remedy in it was for the node.
         return "The backup is partial: it lacks table '" + failed.name() + "', which failed when the backup was made."
-                + " The error was: \"" + Sentences.join(failed.error().orElseThrow()) + "\"";
+                + " The error was: \"" + failed.error().orElseThrow() + "\"";
     }
 
     /** People also copy the name from that of a file. */
