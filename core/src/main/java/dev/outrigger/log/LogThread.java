@@ -38,8 +38,7 @@ final class LogThread extends Thread {
     }
 
     void write(String name, Level level, String fullMessage, LogEntry entry) {
-        String brief = entry.briefMessage();
-        String message = brief != null && writesPairsIntoLine(name, level) ? brief : fullMessage;
+        String message = messageFor(name, level, fullMessage, entry.briefMessage());
         entry.values().replaceAll(LogText::valueOnOneLine);
         Throwable cause = entry.cause();
         Optional<String> line = cause == null ? Optional.empty() : FailureLine.of(message, cause);
@@ -67,8 +66,14 @@ final class LogThread extends Thread {
         send(name, level, format, arguments);
     }
 
-    private boolean writesPairsIntoLine(String name, Level level) {
-        return !HAS_KEY_VALUE_PAIRS || KeyValueLogger.writesPairsIntoLine(logger(name), level);
+    private String messageFor(String name, Level level, String full, @Nullable String brief) {
+        if (brief == null) {
+            return full;
+        } else if (!HAS_KEY_VALUE_PAIRS) {
+            return brief;
+        }
+        // slf4j puts only a space between the last value, which may be a text, and the message.
+        return KeyValueLogger.writesPairsIntoLine(logger(name), level) ? "(" + brief + ")" : full;
     }
 
     private void sendStack(String name, @Nullable Throwable expected) {
