@@ -143,12 +143,12 @@ class NodePageTest {
                 "is ready for traffic",
                 "backup-latest",
                 "The backup of 20",
-                " failed: ",
+                " failed. The node has no table",
                 "Repair the cause");
-        browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed: "));
+        browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed. The node has no table"));
 
         browser.click("Backups");
-        browser.await(() -> browser.text("#latest-failure").contains(" failed: "));
+        browser.await(() -> browser.text("#latest-failure").contains(" failed. The node has no table"));
         browser.screenshot("failed-backup-list");
         node.post("/api/v1/backup", "{\"backup_id\":\"good" + location);
         awaitGreen();
