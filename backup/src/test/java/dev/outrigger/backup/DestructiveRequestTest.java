@@ -151,11 +151,15 @@ class DestructiveRequestTest {
         assertThat(List.of(
                         send(call, "dry_run", ""),
                         send(call, "dry_run=ture", ""),
-                        send(call, "", "\"dry_run\":1"),
+                        send(call, "", "\"dry_run\":1")))
+                .allSatisfy(response -> assertThat(response).startsWith("400 {\"error\":\"dry_run: "));
+        assertThat(List.of(
                         send(call, "", "\"dry_run\":True"),
                         send(call, "", "\"dry_run\":false,\"dry_run\":true"),
                         responseText(node.send(call.method, call.target, "dry_run=true"))))
-                .allSatisfy(response -> assertThat(response).startsWith("400 {\"error\":\"dry_run: "));
+                .allSatisfy(response -> assertThat(response)
+                        .startsWith("400 {\"error\":\"The body seems to ask for a dry run, so nothing was done."
+                                + " Cannot read the body as JSON: "));
         assertNothingBegan();
     }
 

@@ -84,7 +84,7 @@ public final class DryRunGuard implements Handler {
             return body.length == 0 ? NO_FIELDS : JsonReader.object(body);
         } catch (JsonFormatException e) {
             if (EditDistance.letters(new String(body, UTF_8)).contains("dryrun")) {
-                throw Problem.badRequest("This route has no dry run, and the body seems to ask for one, so nothing was done."
+                throw Problem.badRequest("The body seems to ask for a dry run, so nothing was done."
                         + " Cannot read the body as " + e.getMessage() + ". Send one valid JSON object.")
                         .asException();
             }

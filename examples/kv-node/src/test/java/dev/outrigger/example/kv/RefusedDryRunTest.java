@@ -65,10 +65,15 @@ final class RefusedDryRunTest {
                     .as("%s?%s", route, query)
                     .contains("This route has no dry run", "\"status\":400");
         }
-        for (String body : List.of("{\"dry_run\":true}", "{\"dryRun\":1}", "{\"dry_run\":true", "dry_run=true")) {
+        for (String body : List.of("{\"dry_run\":true}", "{\"dryRun\":1}")) {
             assertThat(admin.send(method, path, body).body())
                     .as("%s with %s", route, body)
                     .contains("{\"error\":\"This route has no dry run", "\"status\":400");
+        }
+        for (String body : List.of("{\"dry_run\":true", "dry_run=true")) {
+            assertThat(admin.send(method, path, body).body())
+                    .as("%s with %s", route, body)
+                    .contains("{\"error\":\"The body seems to ask for a dry run, so nothing", "\"status\":400");
         }
     }
 
