@@ -98,7 +98,7 @@ class CatalogRoutesTest {
         assertThat(list("&limit=0")).startsWith("400 ");
         assertThat(list("&limit=1001")).startsWith("400 ");
         assertThat(list("&cursor=x"))
-                .isEqualTo(problem(400, "cursor: malformed (expected: the field next of the page before)"));
+                .isEqualTo(problem(400, "cursor: malformed (expected: the value of the field next in the previous page)"));
         assertThat(node.get("/backups/..?location=" + TEST_LOCATION)).startsWith("400 {\"error\":\"backup_id: ");
         assertThat(node.delete("/backups/cluster?location=" + TEST_LOCATION))
                 .startsWith("400 {\"error\":\"backup_id: ");

@@ -203,7 +203,7 @@ class IncrementalBackupsTest {
         Manifest next = backUp("b3");
 
         assertThat(finding.string("file")).isEqualTo("shard-0-users-b2.pieces");
-        assertThat(finding.string("reason")).startsWith("piece: pieces/" + piece + " is not");
+        assertThat(finding.string("reason")).startsWith("piece: pieces/" + piece + " has changed since it was written");
         assertThat(statuses()).isEqualTo(Map.of("b1", "damaged", "b2", "damaged", "b3", "completed"));
         assertThat(next.series()).isNotEqualTo(first.series());
         assertThat(run("/backups/b3/verify").string("status")).isEqualTo("fine");

@@ -96,6 +96,6 @@ class OperatorS3SettingsTest {
                         .onlyRead("s3://bucket")
                         .policy(BackupPolicy.at("s3://bucket/kv").backupEvery(Duration.ofHours(1), Duration.ZERO))
                         .open())
-                .withMessageContaining("is only read");
+                .withMessageContaining("which the host has declared onlyRead");
     }
 }

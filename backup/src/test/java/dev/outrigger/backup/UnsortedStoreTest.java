@@ -35,7 +35,7 @@ class UnsortedStoreTest {
 
             assertThat(TestNode.awaitResponse(at.node.send(Method.GET, "/backups?location=s3://backups/kv", "")))
                     .startsWith("502")
-                    .contains("not in ascending order", "a bucket that sorts its listings")
+                    .contains("sends the pages of a listing out of order", "a bucket that sorts its listings")
                     .doesNotContain("other-");
         }
     }

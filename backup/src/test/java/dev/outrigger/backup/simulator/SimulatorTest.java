@@ -135,7 +135,7 @@ class SimulatorTest {
                 " 66 | although member n2 has some",
                 "  3 | although the newest backup of this node or cluster",
                 " 96 | although this node may replace the one that made",
-                "  3 | This node cannot restore or test it",
+                "  3 | This node cannot restore or test the backup",
                 " 26 | it has the earlier content"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
