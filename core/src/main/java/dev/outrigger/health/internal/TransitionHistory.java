@@ -110,9 +110,9 @@ final class TransitionHistory {
         };
     }
 
-    /** Many a component is degraded while the node starts, which is no reason for a warning. */
+    /** Many a component is degraded while the node starts or stops, which is no reason for a warning. */
     private static Level levelOfDegraded(HealthReport report) {
-        return report.started() ? Level.WARN : Level.INFO;
+        return report.started() && !report.isDraining() ? Level.WARN : Level.INFO;
     }
 
     private static Transition change(

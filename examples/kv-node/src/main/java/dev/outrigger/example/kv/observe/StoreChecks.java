@@ -11,7 +11,8 @@ import java.io.IOException;
  * The health checks of the store.
  *
  * <p>While the store is being opened, the checks return {@code degraded} and not {@code unhealthy}: the recovery gate already keeps the
- * node unready, and the node becomes ready as soon as the gate opens, not at the next run of the checks.
+ * node unready, and the node becomes ready as soon as the gate opens, not at the next run of the checks. A store that
+ * is closed is degraded too, since a normal stop is no failure.
  */
 final class StoreChecks {
 
@@ -61,9 +62,12 @@ final class StoreChecks {
         if (e.reason() == Reason.LOADING) {
             return HealthResult.degraded("the store is being opened");
         }
-        HealthResult result = HealthResult.unhealthy(e.getMessage()
-                + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()));
-        return e.reason() == Reason.CLOSED ? result : result.withAction(action());
+        if (e.reason() == Reason.CLOSED) {
+            return HealthResult.degraded("the node is stopping, and has closed its store");
+        }
+        return HealthResult.unhealthy(e.getMessage()
+                        + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()))
+                .withAction(action());
     }
 
     /** RocksDB usually resumes some seconds after a full disk has space again. If its log was damaged, it must be opened again. */

@@ -54,14 +54,14 @@ class NodeChecksTest {
     }
 
     @Test
-    void aStoreThatIsBeingOpenedIsDegradedAndAClosedOneUnhealthy() {
+    void aStoreThatIsBeingOpenedOrIsClosedIsDegraded() {
         assertThat(checks.rocksdb()).isEqualTo(HealthResult.degraded("the store is being opened"));
         assertThat(checks.compaction().status()).isEqualTo(HealthStatus.DEGRADED);
         store.open((done, total, phase) -> {});
         store.close();
 
-        assertThat(checks.rocksdb()).isEqualTo(HealthResult.unhealthy("the store is closed"));
-        assertThat(checks.compaction().status()).isEqualTo(HealthStatus.UNHEALTHY);
+        assertThat(checks.rocksdb()).isEqualTo(HealthResult.degraded("the node is stopping, and has closed its store"));
+        assertThat(checks.compaction().status()).isEqualTo(HealthStatus.DEGRADED);
     }
 
     @Test

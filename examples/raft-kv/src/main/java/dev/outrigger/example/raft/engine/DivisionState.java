@@ -8,6 +8,8 @@ public enum DivisionState {
     SERVING,
     /** It cannot apply a committed entry, and downloads the state of another replica instead. */
     REPAIRING,
-    /** It has failed until the node is restarted, or it is closed. */
-    FAILED
+    /** It has failed until the node is restarted. */
+    FAILED,
+    /** It is closed, because the node stops. */
+    CLOSED
 }

@@ -46,7 +46,7 @@ final class DivisionViews {
         }
         DivisionInfo info = division.get().getInfo();
         DivisionState state = state(group, info.getLifeCycleState());
-        if (state == DivisionState.OPENING || state == DivisionState.FAILED) {
+        if (state == DivisionState.OPENING || state == DivisionState.FAILED || state == DivisionState.CLOSED) {
             return new DivisionView(
                     group, DivisionRole.NONE, state, info.getCurrentTerm(), -1, -1, Optional.empty(), List.of());
         }
@@ -62,10 +62,13 @@ final class DivisionViews {
     }
 
     private DivisionState absentState() {
-        return divisions.phase() == LocalDivisions.Phase.CLOSED ? DivisionState.FAILED : DivisionState.OPENING;
+        return divisions.phase() == LocalDivisions.Phase.CLOSED ? DivisionState.CLOSED : DivisionState.OPENING;
     }
 
     private DivisionState state(GroupName group, LifeCycle.State life) {
+        if (divisions.phase() == LocalDivisions.Phase.CLOSED) {
+            return DivisionState.CLOSED; // Ratis has the same states for a replica that has failed
+        }
         return switch (life) {
             case NEW, STARTING -> DivisionState.OPENING;
             case RUNNING ->

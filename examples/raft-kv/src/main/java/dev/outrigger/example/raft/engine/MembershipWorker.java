@@ -150,7 +150,11 @@ final class MembershipWorker implements AutoCloseable {
     private void logProblem(String kind, Exception cause) {
         if (!lastProblem.filter(kind::equals).isPresent() && divisions.phase() == LocalDivisions.Phase.OPEN) {
             lastProblem = Optional.of(kind);
-            LOG.info("The membership cannot be updated now: {}", cause.toString());
+            if (cause instanceof StoreException || cause instanceof IOException) {
+                LOG.info("The list of members cannot be updated now ({}). The node tries again by itself.", cause.getMessage());
+            } else {
+                LOG.warn("The list of members cannot be updated. The node tries again by itself.", cause);
+            }
         }
     }
 

@@ -49,7 +49,7 @@ record GroupReport(String leader, long term, SortedMap<String, ReplicaState> rep
                         ? ReplicaState.IN_SYNC
                         : ReplicaState.BEHIND;
             case OPENING, REPAIRING -> ReplicaState.BEHIND;
-            case FAILED -> ReplicaState.OFFLINE;
+            case FAILED, CLOSED -> ReplicaState.OFFLINE;
         };
     }
 

@@ -10,6 +10,7 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.ShardRegion;
 import dev.outrigger.cluster.UniqueAddress;
 import dev.outrigger.example.raft.engine.DivisionRole;
+import dev.outrigger.example.raft.engine.DivisionState;
 import dev.outrigger.example.raft.engine.DivisionView;
 import dev.outrigger.example.raft.engine.GroupName;
 import dev.outrigger.example.raft.engine.MemberAddress;
@@ -39,6 +40,7 @@ final class RaftClusterProvider implements ClusterProvider {
     private final LeaderTracker leaderTracker;
     private final MemberInfo memberInfo;
     private volatile boolean left;
+    private volatile Optional<ClusterState> lastState = Optional.empty();
 
     RaftClusterProvider(
             RaftEngine engine, MemberAddress self, ReplicaReports reports, LeaderTracker leaders, MemberInfo facts) {
@@ -65,6 +67,17 @@ final class RaftClusterProvider implements ClusterProvider {
 
     @Override
     public ClusterState state() {
+        ClusterState state = readState();
+        // A node that stops can no longer read the members, and would take itself for a new one.
+        boolean stops = metadata().filter(view -> view.state() == DivisionState.CLOSED).isPresent();
+        if (stops && !isRemoved()) {
+            return lastState.orElse(state);
+        }
+        lastState = Optional.of(state);
+        return state;
+    }
+
+    private ClusterState readState() {
         Optional<DivisionView> metadata = metadata();
         List<Member> members = new ArrayList<>();
         for (MemberView view : engine.membership().members()) {

@@ -181,7 +181,7 @@ class LocalShardTest {
 
         own.close();
 
-        assertThat(own.node("n2").divisions()).extracting(DivisionView::state).containsOnly(DivisionState.FAILED);
+        assertThat(own.node("n2").divisions()).extracting(DivisionView::state).containsOnly(DivisionState.CLOSED);
     }
 
     private void stage(List<RaftEngine> engines) throws IOException {
