@@ -152,7 +152,7 @@ final class Agent {
         String logged = "";
         while (!sidecar.isDone()) {
             String obstacle = "Port " + address.getPort() + " of " + address.getHostString()
-                    + " is in use. Stop what listens there, or set another port. If this process is a"
+                    + " is in use. Stop what listens there, or give the agent another port. If this process is a"
                             + " command-line tool, give the -javaagent option only to the server.";
             try {
                 if (bindError(address).isEmpty()) { // Much cheaper than a start that fails.

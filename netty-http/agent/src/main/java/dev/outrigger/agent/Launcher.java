@@ -10,6 +10,7 @@ public final class Launcher {
     static final String PREFIX = "outrigger-agent: ";
 
     private static final String WITHOUT_AGENT = "WARN The process runs without the agent, and so without metrics. ";
+    private static final String NOT_STARTED = "The program was not started. ";
     private static final int LOWEST_JAVA = 17;
     private static final int WRONG_USAGE = 2;
 
@@ -41,7 +42,7 @@ public final class Launcher {
         } catch (RuntimeException | LinkageError e) {
             // If this method threw, the JVM would abort, with a stack trace and perhaps a core dump.
             if (!arguments.areOfExporter() || e instanceof ExporterFileException) {
-                exit(describe(e));
+                exit(NOT_STARTED + describe(e));
             } else {
                 print(WITHOUT_AGENT + describe(e));
             }
@@ -102,6 +103,8 @@ public final class Launcher {
             if (error instanceof LinkageError) {
                 message += " Check that its jar is complete, and that this Java has all its standard modules.";
             }
+        } else if (message.contains("(expected: ") && message.endsWith(")")) { // This form has no next step.
+            message += error instanceof ExporterFileException ? ". Correct the file." : ". Correct the setting.";
         }
         Throwable cause = error;
         while (cause.getCause() != null) {

@@ -210,7 +210,7 @@ class AgentJarIT {
 
         assertThat(outcome.output())
                 .hasLineCount(1)
-                .startsWith(Launcher.PREFIX)
+                .startsWith(Launcher.PREFIX + "The program was not started. ")
                 .contains(cause)
                 .doesNotContain("shaded");
         assertThat(outcome.code()).isEqualTo(2);

@@ -67,9 +67,11 @@ class ExporterSwapIT {
         Running.Outcome check = Running.toEnd(
                 List.of(JAVA, "-jar", JAR, "check", directory.resolve("0.yml").toString()), "");
 
-        assertThat(start.output()).hasLineCount(1).contains("0.yml:2: ", "Unclosed group");
+        assertThat(start.output()).hasLineCount(1).contains("0.yml:2: ", "Unclosed group). Correct the file.");
         assertThat(start.code()).isEqualTo(2);
-        assertThat(check).isEqualTo(start);
+        assertThat(check.code()).isEqualTo(2);
+        assertThat(start.output())
+                .isEqualTo(check.output().replace(Launcher.PREFIX, Launcher.PREFIX + "The program was not started. "));
     }
 
     @Test
