@@ -61,8 +61,8 @@ record KeystoreContent(KeystoreKey key, NavigableMap<SecretKey, StoredSecret> se
         }
         byte[] document = key.decrypt(bytes)
                 .orElseThrow(() -> new SecretStoreException(
-                        Reason.WRONG_PASSWORD, file, "does not open with this password. Give the password with which it was created. If"
-                                + " that is the one, the file is damaged: restore it from a copy."));
+                        Reason.WRONG_PASSWORD, file, "does not open with this password" + password.whereFrom() + ". Give the password with which the keystore was created. If"
+                                + " that is the one, the keystore is damaged: restore it from a copy."));
         try {
             NavigableMap<SecretKey, StoredSecret> secrets = new TreeMap<>();
             for (JsonObject secret :

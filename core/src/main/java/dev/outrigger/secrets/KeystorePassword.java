@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeystorePassword {
 
     private static final int MAX_FILE_BYTES = 4096;
+    private static final String GIVEN = "given";
 
     private final String origin;
     private final Supplier<char[]> source;
@@ -46,7 +47,7 @@ public final class KeystorePassword {
             throw new IllegalArgumentException("password: empty (expected: at least one character)");
         }
         char[] own = password.clone();
-        return new KeystorePassword("given", own::clone, () -> Arrays.fill(own, '\0'), false);
+        return new KeystorePassword(GIVEN, own::clone, () -> Arrays.fill(own, '\0'), false);
     }
 
     /**
@@ -97,6 +98,11 @@ public final class KeystorePassword {
 
     private static SecretStoreException unusable(String origin, String cause) {
         return new SecretStoreException(Reason.WRONG_PASSWORD, "The keystore password (" + origin + ") " + cause);
+    }
+
+    /** Returns where the password is from, as words that can follow it in a message; empty if the host has given it. */
+    String whereFrom() {
+        return origin.equals(GIVEN) ? "" : " (from the " + origin + ")";
     }
 
     /** Erases the copy in memory, if there is one. */

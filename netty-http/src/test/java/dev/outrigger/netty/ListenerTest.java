@@ -216,7 +216,7 @@ final class ListenerTest {
                     .listener(Listener.on("127.0.0.1", other.address().getPort()));
             assertThatThrownBy(second::start)
                     .isInstanceOf(SidecarStartException.class)
-                    .hasMessageStartingWith("Cannot listen on 127.0.0.1:"
+                    .hasMessageStartingWith("The sidecar cannot listen on 127.0.0.1:"
                             + other.address().getPort() + ": the port is in use.");
             assertThatThrownBy(() -> connect(free)).isInstanceOf(UncheckedIOException.class);
         }

@@ -102,8 +102,8 @@ final class OpsSidecarBuilderTest {
             assertThatThrownBy(() ->
                             builder.listen("127.0.0.1", taken.getLocalPort()).start())
                     .isInstanceOf(SidecarStartException.class)
-                    .hasMessageContaining("Cannot listen on 127.0.0.1:" + taken.getLocalPort())
-                    .hasMessageContaining("the port is in use");
+                    .hasMessageContaining("The sidecar cannot listen on 127.0.0.1:" + taken.getLocalPort())
+                    .hasMessageContainingAll("the port is in use", "OUTRIGGER_PORT");
         }
     }
 

@@ -143,7 +143,7 @@ final class UnixSocketTest {
             assertThatThrownBy(this::start)
                     .isInstanceOf(SidecarStartException.class)
                     .hasMessage(
-                            "Cannot listen on " + socket
+                            "The sidecar cannot listen on " + socket
                                     + ": another process listens on it. Stop that process, or choose another path.");
             assertThat(first.isReady()).isTrue();
             assertThat(get("/livez")).startsWith("HTTP/1.1 200 OK");

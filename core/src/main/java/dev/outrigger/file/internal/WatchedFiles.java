@@ -29,6 +29,7 @@ public final class WatchedFiles<T> implements WatchedResource {
     private static final int MAX_READS = 3;
 
     private final String name;
+    private final String what;
     private final List<Path> files;
     private final Parser<T> parser;
 
@@ -41,8 +42,9 @@ public final class WatchedFiles<T> implements WatchedResource {
     private byte[] rejectedDigest = new byte[0];
     private String lastError = "";
 
-    private WatchedFiles(String name, List<Path> files, Parser<T> parser, T current, byte[] currentDigest) {
+    private WatchedFiles(String name, String what, List<Path> files, Parser<T> parser, T current, byte[] currentDigest) {
         this.name = name;
+        this.what = what;
         this.files = files;
         this.parser = parser;
         this.current = current;
@@ -73,12 +75,21 @@ public final class WatchedFiles<T> implements WatchedResource {
      * @throws UnusableFileException if a file cannot be read, or the content is not valid
      */
     public static <T> WatchedFiles<T> read(String name, List<Path> files, Parser<T> parser) {
+        return read(name, name, files, parser);
+    }
+
+    /**
+     * Like {@link #read(String, List, Parser)}, for files whose name in metrics does not describe them all.
+     *
+     * @param what what messages call the content, in the plural
+     */
+    public static <T> WatchedFiles<T> read(String name, String what, List<Path> files, Parser<T> parser) {
         List<Path> paths = List.copyOf(files);
         try {
-            List<byte[]> contents = readStable(name, paths);
-            return new WatchedFiles<>(name, paths, parser, parser.parse(contents), digest(contents));
+            List<byte[]> contents = readStable(what, paths);
+            return new WatchedFiles<>(name, what, paths, parser, parser.parse(contents), digest(contents));
         } catch (Exception e) { // A parser may throw any exception for bad content.
-            throw new UnusableFileException(describe(name, paths, e), e);
+            throw new UnusableFileException(describe(what, paths, e), e);
         }
     }
 
@@ -106,7 +117,7 @@ public final class WatchedFiles<T> implements WatchedResource {
     public void refresh() {
         byte[] digest = new byte[0];
         try {
-            List<byte[]> contents = readStable(name, files);
+            List<byte[]> contents = readStable(what, files);
             digest = digest(contents);
             if (MessageDigest.isEqual(digest, currentDigest)) {
                 markCurrent("is the same as before");
@@ -118,16 +129,16 @@ public final class WatchedFiles<T> implements WatchedResource {
             }
         } catch (Exception e) { // A parser may throw any exception; the last valid content stays in use.
             rejectedDigest = digest;
-            String reason = describe(name, files, e);
+            String reason = describe(what, files, e);
             markStale(reason.endsWith(IoCause.UNKNOWN.remedy()) ? reason + " [" + e.getCause() + "]" : reason);
         }
     }
 
-    private void markCurrent(String what) {
+    private void markCurrent(String change) {
         if (stale) {
             stale = false;
             lastError = "";
-            LOG.info("The content of {} {}: {}", name, what, files);
+            LOG.info("The content of {} {}: {}", name, change, files);
         }
     }
 
@@ -136,15 +147,15 @@ public final class WatchedFiles<T> implements WatchedResource {
         if (!reason.equals(lastError)) {
             lastError = reason;
             failures.incrementAndGet();
-            LOG.warn("The last valid {} stay in use. {} No restart is needed.", name, reason);
+            LOG.warn("The last valid {} stay in use. {} No restart is needed.", what, reason);
         }
     }
 
     /** Reads the files until two reads in a row are equal, so that the files of one update belong together. */
-    private static List<byte[]> readStable(String name, List<Path> files) {
-        List<byte[]> contents = readAll(name, files);
+    private static List<byte[]> readStable(String what, List<Path> files) {
+        List<byte[]> contents = readAll(what, files);
         for (int reading = 1; reading < MAX_READS; reading++) {
-            List<byte[]> again = readAll(name, files);
+            List<byte[]> again = readAll(what, files);
             if (MessageDigest.isEqual(digest(contents), digest(again))) {
                 return again;
             }
@@ -153,18 +164,18 @@ public final class WatchedFiles<T> implements WatchedResource {
         return contents;
     }
 
-    private static List<byte[]> readAll(String name, List<Path> files) {
+    private static List<byte[]> readAll(String what, List<Path> files) {
         List<byte[]> contents = new ArrayList<>();
         for (Path file : files) {
             try (InputStream in = Files.newInputStream(file)) {
                 byte[] content = in.readNBytes(MAX_BYTES + 1);
                 if (content.length > MAX_BYTES) {
-                    throw new UnusableFileException("Cannot read the " + name + " from " + file
+                    throw new UnusableFileException("Cannot read the " + what + " from " + file
                             + ": the file is larger than 1 MiB. Check that it is the right file.");
                 }
                 contents.add(content);
             } catch (IOException e) {
-                throw new UnusableFileException(IoCause.of(e).explain("Cannot read the " + name + " from " + file), e);
+                throw new UnusableFileException(IoCause.of(e).explain("Cannot read the " + what + " from " + file), e);
             }
         }
         return contents;
@@ -182,7 +193,7 @@ public final class WatchedFiles<T> implements WatchedResource {
         }
     }
 
-    private static String describe(String name, List<Path> files, Exception e) {
+    private static String describe(String what, List<Path> files, Exception e) {
         String reason = e instanceof UnusableFileException
                 ? String.valueOf(e.getMessage())
                 : "Java reports " + e + ". Check that the content is complete and of the right kind.";
@@ -190,6 +201,6 @@ public final class WatchedFiles<T> implements WatchedResource {
         if (paths.stream().anyMatch(path -> reason.contains(path + ",") || reason.contains(" " + path + ":"))) {
             return reason; // It names the one file that is wrong.
         }
-        return "Cannot use the " + name + (paths.isEmpty() ? "" : " in " + String.join(" and ", paths)) + ". " + reason;
+        return "Cannot use the " + what + (paths.isEmpty() ? "" : " in " + String.join(" and ", paths)) + ". " + reason;
     }
 }

@@ -78,7 +78,7 @@ class SecretsTest {
         try (Node node = new Node(options())) {
             assertThatThrownBy(node::start)
                     .isInstanceOf(SecretStoreException.class)
-                    .hasMessageContaining("secrets.keystore does not open with this password.");
+                    .hasMessageContaining("secrets.keystore does not open with this password (from the file ");
         }
     }
 

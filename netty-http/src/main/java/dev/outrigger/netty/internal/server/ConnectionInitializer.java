@@ -3,6 +3,7 @@ package dev.outrigger.netty.internal.server;
 import dev.outrigger.netty.internal.dispatch.AddressFilter;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.text.IoCause;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import java.util.LinkedHashSet;
@@ -44,7 +45,9 @@ final class ConnectionInitializer {
 
     /** Called when the system refuses to accept a connection. */
     void acceptFailed(Throwable cause) {
-        warnings.warn(RateLimitedWarnings.Kind.ACCEPT_FAILED, cause.toString());
+        IoCause known = IoCause.of(cause);
+        warnings.warn(
+                RateLimitedWarnings.Kind.ACCEPT_FAILED, known == IoCause.OPEN_FILES ? known.clause() : cause.toString());
     }
 
     private void reject(Channel channel, RemotePeer peer) {

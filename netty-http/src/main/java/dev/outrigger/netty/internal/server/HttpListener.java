@@ -12,6 +12,10 @@ import java.util.Optional;
 /** One address of a server, with its connections. Any thread may use it, except for what {@link #connections} returns. */
 final class HttpListener {
 
+    // The host decides whether operators can change the address, and how.
+    private static final String PORT_SETTING = " (OUTRIGGER_PORT, if the program reads the sidecar's settings).";
+    private static final String ADDRESS_SETTING = " (OUTRIGGER_ADDRESS, if the program reads the sidecar's settings).";
+
     private final ServerContext context;
     private final ConnectionInitializer initializer;
     private final ListenerChannel channel;
@@ -74,20 +78,20 @@ final class HttpListener {
     }
 
     private static SidecarStartException cannotListen(ListenerConfig config, String reason, Throwable cause) {
-        return new SidecarStartException("Cannot listen on " + config.address() + ": " + reason, cause);
+        return new SidecarStartException("The sidecar cannot listen on " + config.address() + ": " + reason, cause);
     }
 
     /** Java has one exception for all causes, and the text of the system may be in another language. */
     static String whyNoPort(Throwable cause) {
         String text = String.valueOf(cause.getMessage());
         if (text.contains("already in use")) {
-            return "the port is in use. Stop the process that listens there, or set another port.";
+            return "the port is in use. Stop the process that listens there, or give the sidecar another port" + PORT_SETTING;
         } else if (text.contains("assign requested address") || text.contains("Address not available")) {
-            return "this machine does not have that address. Set address to one that it has.";
+            return "this machine does not have that address. Give the sidecar one that it has" + ADDRESS_SETTING;
         } else if (text.contains("Permission denied")) {
-            return "this user may not open the port. Set a port of 1024 or higher that the system allows.";
+            return "this user may not open the port. Give the sidecar a port of 1024 or higher that the system allows" + PORT_SETTING;
         } else if (cause instanceof UnsupportedAddressTypeException) {
-            return "this JVM has no IPv6. Set an IPv4 address.";
+            return "this JVM has no IPv6. Give the sidecar an IPv4 address" + ADDRESS_SETTING;
         }
         IoCause known = IoCause.of(cause);
         return known == IoCause.OPEN_FILES

@@ -76,7 +76,7 @@ public final class TlsSource {
         List<Path> identityFiles = identity.files();
         List<Path> files = new ArrayList<>(identityFiles);
         trust.ifPresent(source -> files.addAll(source.files()));
-        WatchedFiles<Context> content = WatchedFiles.read("certificates", files, contents -> {
+        WatchedFiles<Context> content = WatchedFiles.read("certificates", "TLS certificates and key", files, contents -> {
             Optional<X509ExtendedTrustManager> clients = Optional.empty();
             if (trust.isPresent()) {
                 List<byte[]> authorities = contents.subList(identityFiles.size(), contents.size());
