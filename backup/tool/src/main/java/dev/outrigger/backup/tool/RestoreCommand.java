@@ -67,7 +67,8 @@ final class RestoreCommand {
                 new RestoreChoice.Request(Optional.ofNullable(id), Optional.ofNullable(writer), ifAnyBackup);
         Path directory = new TypedPaths(invocation).path("--to", to);
         output.fields(json -> json.field("directory", TypedPaths.show(directory)));
-        try (StoppedNode node = StoppedNode.find(directory, isOneTable, source.location(), steps)) {
+        boolean refusesTables = !replace && !ifEmpty;
+        try (StoppedNode node = StoppedNode.find(directory, isOneTable, refusesTables, source.location(), steps)) {
             new RestoreRun(new RestoreRun.Options(request, replace, ifEmpty), source, node, output, invocation, steps)
                     .run();
         } catch (StoreException e) {

@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTables.TableAction;
 import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -27,6 +28,8 @@ final class StoppedNode implements AutoCloseable {
 
     private static final TableAction NONE = table -> {};
     private static final List<TableName> ONE_TABLE = List.of(new TableName("data"));
+    private static final String WITH_REPLACE =
+            ". The directory already has tables: add --replace to replace them; the tool then moves them aside";
 
     private final Path directory;
     private final boolean isOneTable;
@@ -35,8 +38,12 @@ final class StoppedNode implements AutoCloseable {
 
     private @Nullable LockFile lock;
 
-    /** Fails if a process uses the directory. */
-    static StoppedNode find(Path directory, boolean isOneTable, Location location, Consumer<String> steps)
+    /**
+     * Fails if a process uses the directory.
+     *
+     * @param refusesTables whether the command will fail if the directory has tables
+     */
+    static StoppedNode find(Path directory, boolean isOneTable, boolean refusesTables, Location location, Consumer<String> steps)
             throws IOException {
         if (!Files.isDirectory(existingAround(directory)) && !Files.isSymbolicLink(directory)) {
             throw new ToolException(
@@ -45,7 +52,7 @@ final class StoppedNode implements AutoCloseable {
         }
         StoppedNode node = new StoppedNode(directory, isOneTable, location, tables(directory, isOneTable, steps));
         node.reserve();
-        node.requireUnused();
+        node.requireUnused(refusesTables);
         return node;
     }
 
@@ -95,15 +102,15 @@ final class StoppedNode implements AutoCloseable {
         }
     }
 
-    private void requireUnused() throws IOException {
+    private void requireUnused(boolean refusesTables) throws IOException {
         for (Path other : tables.ownOfOtherLayout()) {
             if (hasLockFile(other)) {
-                take(other).close();
+                take(other, false).close();
             }
         }
         if (hasLockFile(tables.own())) {
             try {
-                lock = take(tables.own());
+                lock = take(tables.own(), refusesTables);
             } catch (IOException e) {
                 lock = null; // Without locks, the tool can still look. It fails before it changes anything.
             }
@@ -114,10 +121,19 @@ final class StoppedNode implements AutoCloseable {
         return Files.isWritable(own.resolve(StoppedTables.LOCK));
     }
 
-    private LockFile take(Path own) throws IOException {
+    private LockFile take(Path own, boolean refusesTables) throws IOException {
         return LockFile.tryLock(own.resolve(StoppedTables.LOCK))
                 .orElseThrow(() -> refusal("is used by a node or by another restore. Stop the node, or wait for that"
-                        + " restore, and try again"));
+                        + " restore, and try again" + (refusesTables && hasTablesToReplace() ? WITH_REPLACE : "")));
+    }
+
+    /** The tables of a restore that is not finished need no option. */
+    private boolean hasTablesToReplace() {
+        try {
+            return !Files.exists(UnfinishedRestore.file(tables.own())) && !tables.tables().isEmpty();
+        } catch (IOException e) {
+            return false; // The next run reports it.
+        }
     }
 
     StoppedTables tables() {
@@ -211,7 +227,7 @@ final class StoppedNode implements AutoCloseable {
     void lock() throws IOException {
         if (lock == null) {
             DurableFile.createDirectories(tables.own());
-            lock = take(tables.own());
+            lock = take(tables.own(), false);
         }
     }
 

@@ -91,6 +91,24 @@ class RestoreTest extends RestoreTestBase {
         assertThat(data("other/a.txt")).hasContent("old");
     }
 
+    @Test
+    void theRefusalForARunningNodeAsksForReplaceOnlyIfTheNextRunWould() throws Exception {
+        backUp("b1", "data");
+        write("a.txt", "old");
+
+        DirectoryTables node = openNode(true);
+        try {
+            assertThat(restore("b1 --one-table").err()).contains("is used by a node", "add --replace");
+            for (String option : List.of("--replace", "--if-empty")) {
+                assertThat(restore("b1 --one-table " + option).err())
+                        .contains("is used by a node")
+                        .doesNotContain("add --replace");
+            }
+        } finally {
+            node.close();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--one-table", "--one-table --replace", "--one-table --if-empty", "--replace"})
     void theToolRefusesWhileANodeUsesTheDirectoryWithEitherLayout(String options) throws Exception {
