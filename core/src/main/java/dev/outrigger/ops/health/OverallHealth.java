@@ -8,7 +8,9 @@ import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.shard.ShardCounts;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The health of a node as one word, with a sentence for operators.
@@ -16,6 +18,8 @@ import java.util.function.Predicate;
  * @param status the first that applies
  */
 record OverallHealth(OverallStatus status, String message) {
+
+    private static final String NOT_WELL = "Not well: ";
 
     static OverallHealth of(HealthReport report) {
         return error(report).or(() -> verdict(report)).orElseGet(() -> unknownOrHealthy(report));
@@ -31,6 +35,17 @@ record OverallHealth(OverallStatus status, String message) {
         // A node that only misses the replicas of another member has no problem of its own.
         boolean fine = status == OverallStatus.HEALTHY || (status == OverallStatus.DEGRADED && !cluster.includesSelf());
         return new OverallHealth(worst, fine ? others : message + "; " + others);
+    }
+
+    /** Removes checks from a part of a message that lists the failing ones. The result is empty if none is left. */
+    static String withoutChecks(String part, Set<String> names) {
+        if (!part.startsWith(NOT_WELL)) {
+            return part;
+        }
+        List<String> others = Stream.of(part.substring(NOT_WELL.length()).split(", "))
+                .filter(name -> !names.contains(name))
+                .toList();
+        return others.isEmpty() ? "" : NOT_WELL + String.join(", ", others);
     }
 
     private static Optional<OverallHealth> error(HealthReport report) {
@@ -57,7 +72,7 @@ record OverallHealth(OverallStatus status, String message) {
     private static String failureMessage(HealthReport report) {
         List<String> checks =
                 checkNames(report, check -> check.status().isFailing() || check.status() == CheckStatus.DEGRADED);
-        return checks.isEmpty() ? "Not every shard is well" : "Not well: " + String.join(", ", checks);
+        return checks.isEmpty() ? "Not every shard is well" : NOT_WELL + String.join(", ", checks);
     }
 
     private static OverallHealth unknownOrHealthy(HealthReport report) {

@@ -136,11 +136,11 @@ public final class StatusRoute implements Handler {
         Optional<ClusterHealth> clusterHealth = cluster.get();
         OverallHealth own = OverallHealth.of(report);
         OverallHealth health = clusterHealth.map(own::with).orElse(own);
-        Optional<String> headline = Headline.of(node.lines()).map(Headline::text);
-        String rest = health.status() == OverallStatus.HEALTHY ? "" : "; " + health.message();
+        Optional<Headline> headline = Headline.of(node.lines());
+        String rest = health.status() == OverallStatus.HEALTHY ? "" : health.message();
         return Response.json(200, JsonWriter.object(json -> {
             json.field("health", health.status().label())
-                    .field("message", headline.map(first -> first + rest).orElse(health.message()))
+                    .field("message", headline.map(first -> first.text() + first.rest(rest, report)).orElse(health.message()))
                     .field("auth_enabled", node.authEnabled())
                     .field("swarm_mode", node.swarmMode())
                     .object("secret_store", store -> store.field("stale", secretsAreStale.getAsBoolean()))
@@ -156,7 +156,7 @@ public final class StatusRoute implements Handler {
             report.gates().stream()
                     .filter(GateReport::isMaintenance)
                     .forEach(gate -> json.field("maintenance", !gate.open()));
-            headline.ifPresent(text -> json.field("headline", text));
+            headline.ifPresent(first -> json.field("headline", first.text()));
             if (request.canSeeDetails()) {
                 json.objects(
                         "problems",

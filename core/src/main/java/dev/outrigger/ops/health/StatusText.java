@@ -138,11 +138,11 @@ public final class StatusText implements Handler {
     private void addFirstLine(Table table, HealthReport report, OverallHealth health) {
         boolean healthy = health.status() == OverallStatus.HEALTHY;
         String message = healthy && !report.isReady() ? firstReason(report) : health.message();
-        String rest = healthy && report.isReady() ? "" : "; " + message;
+        String rest = healthy && report.isReady() ? "" : message;
         Optional<Headline> headline = Headline.of(lines);
         table.add(
                 verdict(report, health.status(), headline.isPresent()),
-                headline.map(first -> first.text() + " (see '" + first.line() + "' below)" + rest)
+                headline.map(first -> first.text() + " (see '" + first.line() + "' below)" + first.rest(rest, report))
                         .orElse(message));
     }
 

@@ -38,6 +38,17 @@ class OverallHealthTest {
     }
 
     @Test
+    void aCheckThatSaysTheSameAsTheHeadlineIsNotNamedAfterIt() {
+        disk.setResult(HealthResult.unhealthy("Data is lost: the disk is new."));
+        monitor.runDueChecks();
+        Headline headline = new Headline("Data is lost", "note");
+
+        assertThat(headline.rest(health().message(), monitor.report())).isEmpty();
+        assertThat(headline.rest("Not well: engine, disk; n2: Not well: disk", monitor.report()))
+                .isEqualTo("; Not well: engine; n2: Not well: disk");
+    }
+
+    @Test
     void failedChecksAreNamed() {
         disk.setResult(HealthResult.unhealthy("full: /var/data"));
         monitor.runDueChecks();

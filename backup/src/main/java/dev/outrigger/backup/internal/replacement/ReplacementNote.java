@@ -91,8 +91,7 @@ public record ReplacementNote(
 
     /** Returns why a node that has found backups of its own writer is degraded. */
     String cause() {
-        return "This node may have lost its data: it started with a new state directory at " + ReadableUnits.time(since)
-                + ", and has found older backups of its writer "
+        return "This node may have lost its data: it " + newStart() + ", but older backups exist under its name "
                 + own.orElseThrow().value() + ".";
     }
 
@@ -131,9 +130,13 @@ public record ReplacementNote(
         own.ifPresent(any -> text.add(
                 "If no data is missing, or you have restored it by hand and deleted the empty backups, dismiss this notice with "
                         + dismissRequest + ". Retention may then delete the older backups."));
-        return text.add("This node started with a new state directory at " + ReadableUnits.time(since)
-                        + ", so the backups that it has made since then may be empty.")
+        return text.add("This node " + newStart() + ", so the backups that it has made since then may be empty.")
                 .toString();
+    }
+
+    /** Says that the state directory is new, to a reader who does not know that term. */
+    private String newStart() {
+        return "started at " + ReadableUnits.time(since) + " without its local backup records, as on a new disk";
     }
 
     private String condition(String writer) {

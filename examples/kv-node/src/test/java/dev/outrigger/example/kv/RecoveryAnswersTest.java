@@ -143,10 +143,10 @@ class RecoveryAnswersTest {
         start("mq-1");
         backUp(root);
         start("mq-1");
-        awaitText("DEGRADED  " + LOST + " (see 'note' below); ", "If data is missing, restore its backup real (");
+        awaitText("DEGRADED  " + LOST + " (see 'note' below)\n", "If data is missing, restore its backup real (");
         assertThat(client.get("/?verbose").body()).doesNotContain("replaces", "All is well");
         assertThat(client.get("/api/v1/status").body())
-                .contains("\"health\":\"degraded\",\"message\":\"" + LOST + "; ", "\"headline\":\"" + LOST + "\"");
+                .contains("\"health\":\"degraded\",\"message\":\"" + LOST + "\"", "\"headline\":\"" + LOST + "\"");
         assertThat(List.of("/ready", "/health", "/startup"))
                 .allMatch(probe -> client.get(probe).statusCode() == 200);
         assertThat(client.get("/metrics").body())
@@ -170,7 +170,7 @@ class RecoveryAnswersTest {
         host = builder ->
                 builder.gate(ReadinessGate.closed("recovery", "no log")).statusLine("note", () -> "of the host");
         start("mq-1");
-        awaitText("DEGRADED  " + LOST + " (see 'outrigger-note' below); ", "why the node cannot read them (often a wrong signing key)");
+        awaitText("DEGRADED  " + LOST + " (see 'outrigger-note' below)", "why the node cannot read them (often a wrong signing key)");
     }
 
     @Test
