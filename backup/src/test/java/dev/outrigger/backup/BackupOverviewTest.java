@@ -68,7 +68,7 @@ class BackupOverviewTest {
                 .extracting(backup -> backup.string("backup_id"))
                 .containsExactly("b1");
         assertThat(reachable.objects("locations").get(2).optionalString("error"))
-                .contains("For now, the store of backups is not available. no answer.");
+                .contains("Because of an error, the store of backups is not available. no answer.");
     }
 
     @Test

@@ -352,7 +352,7 @@ class BackupRoutesTest {
                 MemoryStore.Operation.STAT,
                 new StoreException(StoreException.Kind.WAIT, "no answer", "canary: /var/secret", null));
         assertThat(post(backupRequest("b1")))
-                .isEqualTo(problem(503, "For now, the store of backups is not available. no answer.") + " Retry-After: 5");
+                .isEqualTo(problem(503, "Because of an error, the store of backups is not available. no answer.") + " Retry-After: 5");
     }
 
     @Test

@@ -102,7 +102,7 @@ class CanceledJobTest {
 
         assertThat(node.job(job).longValue("attempts")).isEqualTo(1);
         assertThat(node.job(job).longValue("waits")).isPositive();
-        assertThat(node.job(job).string("last_error")).isEqualTo("For now, the store of backups is not available. no answer.");
+        assertThat(node.job(job).string("last_error")).isEqualTo("Because of an error, the store of backups is not available. no answer.");
         node.store().setHook(StoreHooks.NONE);
         Awaitility.await().until(() -> {
             node.advance(Duration.ofMinutes(10)); // The garbage collection may have failed before, and wait.

@@ -32,7 +32,7 @@ class LatestBackupTest {
 
     private static final Duration DAY = Duration.ofDays(1);
     private static final String GOOD = "the last backup recorded on this node was completed 0 min ago";
-    private static final String NO_ANSWER = "For now, the store of backups is not available. no answer.";
+    private static final String NO_ANSWER = "Because of an error, the store of backups is not available. no answer.";
     private static final String REFUSED = "failed. 403 AccessDenied.";
     private static final String METRIC = "outrigger_backup_latest_failure_timestamp_seconds";
 

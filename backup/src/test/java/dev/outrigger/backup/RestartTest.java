@@ -122,7 +122,7 @@ class RestartTest {
         assertThat(node.plans.list()).isEmpty();
         assertThat(node.tables.leftovers()).isEmpty();
         assertThat(node.job(job).string("last_error"))
-                .isEqualTo("No table was restored. For now, the store of backups is not available. no answer.");
+                .isEqualTo("No table was restored. Because of an error, the store of backups is not available. no answer.");
     }
 
     @Test

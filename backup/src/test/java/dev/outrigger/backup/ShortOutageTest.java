@@ -102,7 +102,7 @@ class ShortOutageTest {
                     .filteredOn(message -> message.contains("waits"))
                     .singleElement()
                     .asString()
-                    .contains(job, "For now, the store of backups is not available. no answer.");
+                    .contains(job, "Because of an error, the store of backups is not available. no answer.");
         }
     }
 

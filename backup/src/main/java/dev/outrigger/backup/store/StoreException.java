@@ -82,10 +82,13 @@ public class StoreException extends IOException implements ExpectedFailure {
         return reason;
     }
 
-    /** Returns the {@linkplain #reason reason} for clients. If the failure of the store can pass, a sentence before it says so. */
+    /**
+     * Returns the {@linkplain #reason reason} for clients. If a job would wait for the store, a sentence before it marks that.
+     * It promises no recovery, since a wrong address or missing credentials make a job wait too.
+     */
     public String describe() {
         return kind == Kind.WAIT && subject.equals(STORE) && !reason.contains(NO_PARTS)
-                ? Sentences.join("For now, " + NOT_AVAILABLE, reason)
+                ? Sentences.join("Because of an error, " + NOT_AVAILABLE, reason)
                 : Sentences.join(reason);
     }
 

@@ -161,10 +161,15 @@ final class S3Errors {
                 .map(route -> ": the request to " + route + " has failed")
                 .orElse("");
         // STS or the source of the machine may come back, and so may the host's secrets.
-        return new StoreException(
-                answer.map(S3Errors::kind).orElse(Kind.WAIT),
-                Sentences.join("There are no credentials for " + location + request, e.remedy()),
-                e);
+        Kind kind = answer.map(S3Errors::kind).orElse(Kind.WAIT);
+        String reason = Sentences.join("There are no credentials for " + location + request, e.remedy());
+        if (e.isOfWebIdentity() || !request.isEmpty() || e.remedy().contains("The log has")) {
+            return new StoreException(kind, reason, e);
+        }
+        // The SDK only lists every place where it has looked. As a cause, that would be in each line of the log.
+        StoreException brief = new StoreException(kind, reason);
+        brief.addSuppressed(new StoreException(kind, "The AWS SDK has found no credentials.", e));
+        return brief;
     }
 
     /** The other statuses of servers and their proxies mean too many requests, a timeout or an outage. */

@@ -5,6 +5,7 @@ import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.text.IoCause;
 import dev.outrigger.text.Sentences;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
@@ -34,7 +35,15 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
     private static final Pattern UNKNOWN_KEY = Pattern.compile("(Forbidden: No such key)");
 
     private static final Pattern WRONG_SIGNATURE = Pattern.compile("(Forbidden: Invalid signature)");
-    private static final String CREDENTIALS = "the AWS profile or S3Settings.credentials";
+    private static final String CREDENTIALS = " or the AWS profile (or the application's own S3 keys)";
+    private static final String RESTART = " A changed variable needs a restart.";
+    private static final String PERMISSIONS = " A restore needs s3:ListBucket and s3:GetObject, and a backup also"
+            + " s3:PutObject, s3:DeleteObject and s3:AbortMultipartUpload.";
+
+    /** How the HTTP client reports that the other side has closed the connection. By name, since the SDK chooses that client. */
+    private static final Set<String> CLOSED =
+            Set.of("NoHttpResponseException", "ConnectionClosedException", "TruncatedChunkException", "EOFException");
+
     private static final String IN_LOG = "The log has its message.";
 
     /** Returns the whole reason. */
@@ -79,13 +88,13 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
         return switch (code) {
             case "AccessDenied" -> denial();
             case "InvalidAccessKeyId" ->
-                ": it does not know the access key. Check the key in AWS_ACCESS_KEY_ID, " + CREDENTIALS
-                        + ", and that s3-endpoint names the right store.";
+                ": it does not know the access key. Check the key in AWS_ACCESS_KEY_ID" + CREDENTIALS
+                        + ", and that s3-endpoint names the right store." + RESTART;
             case "SignatureDoesNotMatch" ->
-                ": the secret key is wrong, or a proxy has changed the request. Check the key in AWS_SECRET_ACCESS_KEY, "
-                        + CREDENTIALS + ".";
+                ": the secret key is wrong, or a proxy has changed the request. Check the key in AWS_SECRET_ACCESS_KEY"
+                        + CREDENTIALS + "." + RESTART;
             case "InvalidToken", "ExpiredToken", "TokenRefreshRequired" ->
-                ": the session token has expired or is invalid. Renew the credentials in AWS_SESSION_TOKEN, " + CREDENTIALS + ".";
+                ": the session token has expired or is invalid. Renew the credentials in AWS_SESSION_TOKEN" + CREDENTIALS + "." + RESTART;
             case "InvalidIdentityToken", "ExpiredTokenException" ->
                 ": it does not accept the identity token. Check that the token in AWS_WEB_IDENTITY_TOKEN_FILE is renewed,"
                         + " and the identity provider of the role.";
@@ -156,7 +165,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
         return ". Give the credentials the permission " + operation.permission() + "."
                 + (operation == S3Operation.ASSUME_ROLE
                         ? ""
-                        : " If they have it, check the bucket's policy, and whether a quota is used up.")
+                        : PERMISSIONS + " If they have these, check the bucket's policy, and whether a quota is used up.")
                 + encryption;
     }
 
@@ -183,9 +192,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
     }
 
     private String withoutAnswer() {
-        IoCause cause = S3Errors.isUntrusted(e)
-                ? IoCause.UNTRUSTED
-                : e instanceof ApiCallAttemptTimeoutException ? IoCause.TIMEOUT : IoCause.of(e);
+        IoCause cause = causeWithoutAnswer();
         String failed = operation + " for " + location + " has failed at " + route() + ": ";
         return switch (cause) {
             case REFUSED, UNKNOWN_HOST, UNREACHABLE -> withoutConnection(cause);
@@ -193,14 +200,27 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                 failed + cause.clause()
                         + ". Check s3-endpoint, that the store is running and not overloaded, and that no firewall drops the traffic.";
             case UNTRUSTED ->
-                failed + cause.clause() + ". It must name that host and must not have expired. If it is from your own"
-                        + " authority, add that to the trust store of the JVM (javax.net.ssl.trustStore).";
+                failed + cause.clause() + ". It must name that host and must not have expired. If it is self-signed or"
+                        + " from your own authority, add it or the authority to the trust store of the JVM"
+                        + " (javax.net.ssl.trustStore), and restart.";
             case TLS -> failed + cause.clause() + ". Check that the scheme and port in s3-endpoint are those of the store.";
-            case BROKEN, UNKNOWN ->
-                failed + "the connection broke off, or the answer is not that of an S3 store."
-                        + " Check the scheme and port in s3-endpoint, the store, and any proxy in front of it.";
+            case BROKEN ->
+                failed + cause.clause() + ". The store may have stopped or restarted, so check first that it is running."
+                        + " If it is and this recurs, check any proxy in front of it, and the scheme and port in s3-endpoint.";
+            case UNKNOWN ->
+                failed + "the answer is not understood, and may not be that of an S3 store."
+                        + " Check the scheme and port in s3-endpoint, and any proxy in front of the store.";
             default -> failed + cause.clause() + ". " + cause.remedy(); // A fault of this machine.
         };
+    }
+
+    private IoCause causeWithoutAnswer() {
+        if (S3Errors.isUntrusted(e)) {
+            return IoCause.UNTRUSTED;
+        }
+        IoCause cause = e instanceof ApiCallAttemptTimeoutException ? IoCause.TIMEOUT : IoCause.of(e);
+        boolean isClosed = S3Errors.causes(e).anyMatch(one -> CLOSED.contains(one.getClass().getSimpleName()));
+        return cause == IoCause.UNKNOWN && isClosed ? IoCause.BROKEN : cause;
     }
 
     /** With a proxy, this process never connects to the store, and does not look up its name. */

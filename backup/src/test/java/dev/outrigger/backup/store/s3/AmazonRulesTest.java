@@ -98,7 +98,7 @@ class AmazonRulesTest {
         ObjectStore store = store();
         s3.answer(".*", Answer.error(400, "ExpiredToken"));
         assertThat(failure(() -> store.stat(NAME)).describe())
-                .startsWith("For now, the store of backups is not available. The store at " + s3.endpoint() + " answered GetObject")
+                .startsWith("Because of an error, the store of backups is not available. The store at " + s3.endpoint() + " answered GetObject")
                 .contains("with 400 ExpiredToken: the session token has expired");
         s3.answer(".*", Answer.error(400, "InvalidToken"));
         assertThat(failure(() -> store.stat(NAME)).kind()).isEqualTo(Kind.REFUSED);

@@ -60,6 +60,24 @@ class S3ErrorsTest {
                 .contains("permission s3:PutObject", "the bucket's policy", "whether a quota is used up");
     }
 
+    @Test
+    void aDenialNamesAllPermissionsSoThatOneChangeOfThePolicyIsEnough() {
+        assertThat(message(refusal(403, "AccessDenied", "Access Denied.")))
+                .contains("s3:ListBucket", "s3:GetObject", "s3:DeleteObject", "s3:AbortMultipartUpload");
+    }
+
+    @Test
+    void theListOfPlacesWithoutCredentialsIsNoCauseUnlessTheRemedyRefersToTheLog() {
+        SdkException chain = SdkClientException.create("none of the providers");
+        S3Location location = new S3Location("backups", "p");
+
+        assertThat(S3Errors.translate(new NoCredentialsException("Set them.", false, chain), S3Operation.PUT_OBJECT, location))
+                .hasNoCause()
+                .hasStackTraceContaining("none of the providers");
+        assertThat(S3Errors.translate(new NoCredentialsException("The log has the error.", false, chain), S3Operation.PUT_OBJECT, location))
+                .hasRootCause(chain);
+    }
+
     private static SdkException refusal(int status, String code, String text) {
         AwsErrorDetails details = AwsErrorDetails.builder()
                 .errorCode(code)

@@ -158,7 +158,7 @@ class S3StoreTest extends ObjectStoreContract {
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(StoreException.class)
                     .hasMessageStartingWith("There are no credentials for ")
- .hasMessageContaining("Check the supplier in S3Settings.credentials");
+ .hasMessageContaining("The application has failed to supply its own S3 keys");
         }
     }
 
