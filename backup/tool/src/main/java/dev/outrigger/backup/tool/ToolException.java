@@ -72,7 +72,9 @@ final class ToolException extends RuntimeException {
 
     /** The stores speak of a node, its settings and its log. The tool has options instead. */
     static String reword(String message) {
-        String text = message.replace(", the AWS profile or S3Settings.credentials", " or the AWS profile")
+        String text = message.replace(" (or the application's own S3 keys)", "")
+                .replace(" A changed variable needs a restart.", "")
+                .replace(", and restart.", ".")
                 .replace(" and the other s3- settings", " and s3-region")
                 .replace("s3-kms-key, or the bucket's default key,", "which the backup is encrypted")
                 .replace("Create it, or correct", "Correct")

@@ -172,7 +172,7 @@ class BucketTest extends ToolTestBase {
         bucket.refusals.put("prod/b1-cluster-metadata.json", code);
 
         assertThat(s3("show" + AT + "b1").failed(ExitCode.STORE, remedy).err())
-                .doesNotContain("S3Settings", "The log", " s3-", "..");
+                .doesNotContain("application", "restart", "The log", " s3-", "..");
     }
 
     @Test
