@@ -135,7 +135,7 @@ class BucketBackupsTest {
 
         assertThat(at.check().status()).isEqualTo(HealthStatus.HEALTHY);
         assertThat(at.check().details().toString()).contains("s3:ListBucketMultipartUploads", "lifecycle rule");
-        assertThat(doEverything()).contains("\"warnings\":[\"open uploads cannot be listed");
+        assertThat(doEverything()).contains("\"warnings\":[\"Open uploads cannot be listed");
         assertThat(s3.allowedActions).containsExactlyInAnyOrderElementsOf(policy.keySet());
     }
 

@@ -372,6 +372,6 @@ class RestoreRoutesTest {
         });
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"overwrite\"")))
                 .isEqualTo(problem(
-                        507, "The job cannot be recorded, since the node's state directory is full. Free space on its disk, or enlarge it."));
+                        507, "The job cannot be recorded, since the node's state directory is full. That is the local directory in which the application lets it record jobs, and the node's log has its path. Free space on that disk, or enlarge it."));
     }
 }

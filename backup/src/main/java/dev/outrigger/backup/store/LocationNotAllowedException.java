@@ -17,6 +17,7 @@ public final class LocationNotAllowedException extends StoreException {
                                 ? " has a symbolic link that leads out of the allowed locations, or nowhere. Correct the link, or use"
                                 : " is not allowed on this node. Use")
                         + " a location at or under one of these: "
-                        + roots.stream().map(Location::toString).collect(Collectors.joining(", ")) + ".");
+                        + roots.stream().map(Location::toString).collect(Collectors.joining(", "))
+                        + ". To allow another one, add it to the setting backup-roots, and restart the node.");
     }
 }

@@ -4,13 +4,13 @@ package dev.outrigger.backup.store;
 public enum StoreCaveat {
     /** A deletion only hides an object. */
     KEEPS_VERSIONS(
-            "the bucket keeps versions, so a deletion frees no space until a lifecycle rule expires noncurrent versions"),
+            "The bucket keeps versions, so a deletion frees no space until a lifecycle rule expires noncurrent versions."),
     /** Unfinished writes cannot be found. */
     HIDES_UPLOADS(
-            "open uploads cannot be listed (s3:ListBucketMultipartUploads), so the parts that a killed node has uploaded"
-                    + " cost money until a lifecycle rule aborts incomplete uploads"),
+            "Open uploads cannot be listed, so the parts that a killed node has uploaded stay and cost money. Grant"
+                    + " s3:ListBucketMultipartUploads, or let a lifecycle rule abort incomplete uploads."),
     /** Only a listing that fits on one page can be trusted. */
-    LISTS_UNSORTED("the store does not list names in ascending order, so listings fail at a location with more than"
+    LISTS_UNSORTED("The store does not list names in ascending order, so listings fail at a location with more than"
             + " 1,000 objects. " + StoreCaveat.SORT_REMEDY);
 
     /** What to do about a store that lists in another order. */
@@ -23,7 +23,7 @@ public enum StoreCaveat {
         this.warning = warning;
     }
 
-    /** Returns what it costs and what to do, for people. */
+    /** Returns what it costs and what to do, in whole sentences. */
     public String warning() {
         return warning;
     }

@@ -33,7 +33,7 @@ public final class ErrorMapping {
     static final Problem CLOSED = Problem.busy("The node is shutting down. Try again after its restart, or on another node.", RETRY_SECONDS);
 
     private static final Problem STATE_FULL =
-            Problem.of(507, "The job cannot be recorded, since the node's state directory is full. Free space on its disk, or enlarge it.");
+            Problem.of(507, "The job cannot be recorded, since the node's state directory is full. That is the local directory in which the application lets it record jobs, and the node's log has its path. Free space on that disk, or enlarge it.");
 
     
 

@@ -69,10 +69,10 @@ public final class LocationCheck implements HealthCheck {
         for (LocationTrial trial : trials) {
             Optional<LocationTrial.Finding> finding = trial.finding(deadline);
             if (finding.isEmpty()) {
-                notes.add(trial.location() + " is not tried yet");
+                notes.add(trial.location() + " is not tried yet.");
                 continue;
             }
-            finding.get().warnings().forEach(warning -> notes.add("at " + trial.location() + ", " + warning));
+            finding.get().warnings().forEach(warning -> notes.add(trial.location() + ": " + warning));
             finding.get().failure().ifPresent(failure -> {
                 String verb = trial.isOnlyRead() ? "read" : "written";
                 failures.add(Sentences.join("No backup can be " + verb + " at " + trial.location(), failure));
@@ -82,7 +82,7 @@ public final class LocationCheck implements HealthCheck {
         HealthResult result = failures.isEmpty()
                 ? HealthResult.healthy()
                 : HealthResult.unhealthy(String.join(" ", failures)).withAction(String.join(" ", actions));
-        return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
+        return notes.isEmpty() ? result : result.withDetail("notes", String.join(" ", notes));
     }
 
     /** Called when a request has failed because of a location. The next call of the check tries them again. Does not block. */

@@ -8,16 +8,19 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
+import dev.outrigger.text.Excerpt;
 import dev.outrigger.text.IoCause;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Tries one location again and again, each time on a new thread, since a disk or a store may hang. Safe for use by many threads.
@@ -36,6 +39,11 @@ final class LocationTrial {
 
     /** Our words for these causes say less than the exception. */
     private static final Set<IoCause> NEED_DETAILS = Set.of(IoCause.UNKNOWN, IoCause.UNTRUSTED, IoCause.TLS);
+
+    /** Causes can form a cycle. */
+    private static final int MAX_CAUSES = 20;
+
+    private static final int MAX_DETAIL_CHARS = 1_000;
 
     /** Finds the failures that a node meets if it may only read. */
     private static final Pattern DENIAL = Pattern.compile("AccessDenied(?!:)|explicitly denies|permission is denied|read-only");
@@ -148,11 +156,22 @@ final class LocationTrial {
             return Finding.of(String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException | Error e) {
             Finding failed = Finding.of(explain(e));
-            // Each new cause of a failing check is logged anyway. This line adds details, such as the message of the store.
-            if (isNews(failed) && (NEED_DETAILS.contains(IoCause.of(e)) || failed.action().contains("The log has"))) {
-                LOG.warn("The location {} cannot be used", location, e);
+            if (isNews(failed)) {
+                logDetails(e, failed.action().contains("The log "));
             }
             return failed;
+        }
+    }
+
+    /** Each new cause of a failing check is logged anyway, with its remedy. This adds only details, such as the message of the store. */
+    private void logDetails(Throwable failure, boolean isPromised) {
+        if (isPromised || !(failure instanceof StoreException)) {
+            LOG.warn("The location {} cannot be used", location, failure);
+        } else if (NEED_DETAILS.contains(IoCause.of(failure))) {
+            Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
+                    .limit(MAX_CAUSES)
+                    .reduce((outer, inner) -> inner)
+                    .ifPresent(root -> LOG.info("The test of {} has failed with {}", location, Excerpt.of(root.toString(), MAX_DETAIL_CHARS)));
         }
     }
 
@@ -194,7 +213,7 @@ final class LocationTrial {
                     : "The test of the location has failed unexpectedly. The log has the error.";
         }
         return !onlyRead && DENIAL.matcher(store.reason()).find()
-                ? Sentences.join(store.reason(), "If this node may read the location and only restores from it, name it in backup-only-read")
+                ? Sentences.join(store.reason(), "If this node should only restore from there and never write, add the location to the setting backup-only-read instead")
                 : store.reason();
     }
 
@@ -208,7 +227,7 @@ final class LocationTrial {
 
     private synchronized void end(Finding finding) {
         if (isNews(finding)) {
-            finding.warnings().forEach(warning -> LOG.warn("At {}, {}", location, warning));
+            finding.warnings().forEach(warning -> LOG.warn("Backups at {}: {}", location, warning));
         }
         last = Optional.of(finding);
         running = Optional.empty();

@@ -190,8 +190,8 @@ public final class LatestBackups {
                         failures -> HealthResult.unhealthy(failures)
                                 .withAction(
                                         policies.paused()
-                                                ? "Repair the cause. When the node has its data, end the pause and back up all tables."
-                                                : "Repair the cause. Then back up all tables to that location, or wait for the next scheduled backup."))
+                                                ? "Once the cause is gone and the node has its data, end the pause and back up all tables."
+                                                : "Once the cause is gone, back up all tables to that location, or wait for the next scheduled backup."))
                 .orElse(HealthResult.healthy());
     }
 

@@ -10,7 +10,9 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -96,13 +98,19 @@ public final class DiskErrors {
         }
         Optional<IoCause> obstacle = obstacle(e, access, directory);
         if (obstacle.isPresent()) {
-            return new StoreException(Kind.REFUSED, obstacle.get().explain(failure), e);
+            return new StoreException(Kind.REFUSED, Sentences.join(obstacle.get().explain(failure), obstacle.get() == IoCause.DENIED ? user() : ""), e);
         }
         if (StoreException.isTimeout(e)) {
             return new StoreException(
                     Kind.WAIT, failure + ": the disk does not answer in time. Check the disk or the file server.", e);
         }
         return new StoreFaultException(IoCause.of(e).explain(failure), location.directory(), e);
+    }
+
+    /** Java has a question mark for a user without a name, as in many containers. */
+    private static String user() {
+        String name = System.getProperty("user.name", "?");
+        return name.equals("?") ? "" : "That user is " + name + ".";
     }
 
     /** Returns what somebody must change, if the failure cannot pass by itself. */
@@ -138,7 +146,9 @@ public final class DiskErrors {
             return existing.toString();
         }
         Path directory = location.directory();
-        return directory + nameIn(directory, e).map(name -> "/" + name).orElse("");
+        return directory + nameIn(directory, e)
+                .filter(name -> !name.startsWith(StoreProbe.PREFIX)) // A probe stands for the directory.
+                .map(name -> "/" + name).orElse("");
     }
 
     /** Returns the name of the object that has failed, unless the directory itself has. */

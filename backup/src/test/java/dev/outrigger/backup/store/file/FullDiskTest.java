@@ -56,7 +56,7 @@ class FullDiskTest {
                     }
                 })
                 .isInstanceOf(StoreFullException.class)
-                .hasMessageStartingWith("file:///dev: Cannot read /dev: the disk is full. ")
+                .hasMessageStartingWith("Cannot read /dev: the disk is full. ")
                 .hasMessageEndingWith("Even the deletion of a backup needs a little free space.");
     }
 

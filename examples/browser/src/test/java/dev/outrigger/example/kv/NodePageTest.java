@@ -144,7 +144,7 @@ class NodePageTest {
                 "backup-latest",
                 "The backup of 20",
                 " failed. The node has no table",
-                "Repair the cause");
+                "Once the cause is gone");
         browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed. The node has no table"));
 
         browser.click("Backups");
