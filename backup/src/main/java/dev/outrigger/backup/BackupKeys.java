@@ -27,7 +27,7 @@ record BackupKeys(
             new BackupKeys(Optional.empty(), List.of(), false, false, TypedRecipients.NONE, Optional.empty());
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String SET_SIGNING_KEY = " Set backup-signing-key-file, which is signingKeyFile() in code.";
+    private static final String SET_SIGNING_KEY = " Set backup-signing-key-file (or the application's code: signingKeyFile).";
 
     Recipients recipients() {
         return typedRecipients.usable();
@@ -72,7 +72,7 @@ record BackupKeys(
         if (recipients().encrypt() && privateKeys.isEmpty() && policies.stream().anyMatch(BackupKeys::rehearses)) {
             throw new IllegalArgumentException(
                     "Test restores of encrypted backups are scheduled, but this node has no private key."
-                + " Set backup-identity-file, which is identityFile() in code."
+                + " Set backup-identity-file (or the application's code: identityFile)."
                 + " If the key must stay off this node, set backup-prove-at=none, and test restores elsewhere.");
         }
         recipients().keys().forEach(BackupKeys::requireUsable);

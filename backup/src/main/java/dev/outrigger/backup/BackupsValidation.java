@@ -33,7 +33,7 @@ final class BackupsValidation {
         }
         if (isMember && settings.waitForRestore) {
             throw new IllegalArgumentException("backup-wait-for-restore: true (expected: false in a cluster, whose new"
-                    + " members get their data from the others). Remove the setting, or waitForRestore() in code."
+                    + " members get their data from the others). Remove the setting (or the application's code: waitForRestore)."
                     + " If the whole cluster is lost, keep clients away and set backup-paused until it is restored");
         }
         settings.writer(); // A node id can be too long for the name of a writer.

@@ -91,12 +91,12 @@ class EncryptedClusterTest {
         first.post("/backup", backupRequest("b1"));
         assertThat(first.await(jobIdOf(first.post("/backups/b1/prove", LOCATION)), "failed")
                         .string("last_error"))
-                .contains("n3", ONLINE.recipient(), OFFLINE.recipient(), "decryptWith() in code");
+                .contains("n3", ONLINE.recipient(), OFFLINE.recipient(), "code: decryptWith");
 
         String job = jobIdOf(first.post("/restore", RESTORE));
         await().untilAsserted(() -> assertThat(
                         later(first, job).optionalString("last_error").orElse(""))
-                .contains("n3", ONLINE.recipient(), OFFLINE.recipient(), "decryptWith() in code"));
+                .contains("n3", ONLINE.recipient(), OFFLINE.recipient(), "code: decryptWith"));
         assertThat(first.files(TestCluster.UPPER)).containsValue("c at n1");
         assertThat(first.get("/backups?location=" + TestCluster.TEST_LOCATION)).contains("\"status\":\"completed\"");
 

@@ -61,7 +61,7 @@ class SignedBackupsTest {
                                 422,
                                 "The signature of backup b1 does not fit this node's key: it was signed with another key, or changed since."
                                         + " Check backup-signing-key-file, in which a final line break counts too."
-                                        + " Add an earlier key with backup-accept-signing-key-file (acceptSigningKey() in code)."));
+                                        + " Add an earlier key with backup-accept-signing-key-file (or the application's code: acceptSigningKey). Either change needs a restart."));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
     }
 
@@ -96,7 +96,7 @@ class SignedBackupsTest {
                         problem(
                                 422,
                                 "This node has a signing key, but backup b1 is not signed. It is older than the key, or somebody has changed it."
-                                        + " Only if you are sure that it is older, set backup-accept-unsigned (acceptUnsigned() in code)."
+                                        + " Only if you are sure that it is older, set backup-accept-unsigned (or the application's code: acceptUnsigned), and restart."
                                         + " The node then accepts forged backups too."));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION)).startsWith("422 ");

@@ -7,7 +7,7 @@ public final class ConditionalPutUnsupportedException extends StoreException {
 
     /** What to do about a bucket without conditional writes. */
     public static final String REMEDY = "Use a store that honours If-None-Match, or set allow-unconditional-store"
-            + " (BackupsBuilder.allowUnconditionalStore() in code). With that setting, two nodes that write the same backup id at once can damage it.";
+            + " (or the application's code: allowUnconditionalStore). With that setting, two nodes that write the same backup id at once can damage it.";
 
     /** Creates an exception with a reason for clients. */
     public ConditionalPutUnsupportedException(String reason) {

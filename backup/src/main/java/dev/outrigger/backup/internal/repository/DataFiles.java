@@ -82,7 +82,8 @@ public final class DataFiles {
         return Sentences.join(
                 "This node cannot restore or test the backup, which is encrypted to " + String.join(" or ", recipients.keys())
                         + ": it has " + (own.isEmpty() ? "no private key" : "only the private key of " + String.join(", ", own)),
-                "Put a private key that fits into its backup-identity-file, which is identityFile() or decryptWith() in code",
+                "Put a private key that fits into its backup-identity-file (or the application's code: decryptWith)."
+ + " A change in that file needs no restart",
                 String.join(" ", keys.notes()));
     }
 
