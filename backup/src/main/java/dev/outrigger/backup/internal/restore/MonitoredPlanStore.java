@@ -111,7 +111,7 @@ public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
             if (isInterrupt || e instanceof StoreException || store instanceof FilePlanStore) {
                 throw e;
             }
-            throw new ExplainedException(
+            throw ExplainedException.expected(
                     "The cluster's shared state (PlanStore) does not answer. Check that a majority of the members is"
                             + " running and can reach each other. The log has the error.",
                     e);

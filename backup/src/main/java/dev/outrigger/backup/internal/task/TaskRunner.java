@@ -28,6 +28,9 @@ final class TaskRunner {
 
     private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=\\.) ");
 
+    /** Words before the sentences of an error, which are meant for the member that reads the job. */
+    private static final Pattern LABEL = Pattern.compile("^[a-z ]+: (?=[A-Z])");
+
     /** A task that waits is logged about once an hour. */
     private static final int LOGGED_WAITS = 12;
 
@@ -98,7 +101,7 @@ final class TaskRunner {
         if (waits % LOGGED_WAITS == 0 && !attempt.isStopping()) {
             entry(attempt.task())
                     .with("reason", withoutSentences(reason, error))
-                    .log(Sentences.join("The " + attempt.task().type() + " job waits, and is tried again", error));
+                    .log(Sentences.join("The " + kindOf(attempt.task()) + " job waits, and is tried again", error));
         }
         return (task, now) -> task.cancelRequested() || attempt.isCanceled()
                 ? TaskTransitions.canceled(task, now)
@@ -130,7 +133,7 @@ final class TaskRunner {
     /** A {@link TaskFailure} is expected, so the line has its message, and only its cause can have a stack. */
     private static void log(TaskAttempt attempt, Throwable reason, boolean isRepeated) {
         Task task = attempt.task();
-        String line = "Attempt " + task.attempts() + " at " + task.type() + " " + task.id() + " failed"
+        String line = "Attempt " + task.attempts() + " at " + kindOf(task) + " " + task.id() + " failed"
                 + (isRepeated ? ", and the node tries again" : "");
         if (reason instanceof TaskFailure failure) {
             entry(task).cause(failure.getCause()).log(Sentences.join(line, beyondCause(failure)));
@@ -139,10 +142,22 @@ final class TaskRunner {
         }
     }
 
+    /** Returns the word of the manual for a type. The type itself is a key of each line. */
+    private static String kindOf(Task task) {
+        return switch (task.type()) {
+            case "gc" -> "cleanup";
+            case "verify", "scrub" -> "verification";
+            case "prove", "prove-shards" -> "test restore";
+            case "backup-shards" -> "backup";
+            default -> task.type();
+        };
+    }
+
     /** The log adds the message of an expected cause, unless the line has all of it. That message may repeat a part of the error. */
     private static String beyondCause(TaskFailure failure) {
-        String error = String.valueOf(failure.getMessage());
         Throwable cause = failure.getCause();
+        String message = String.valueOf(failure.getMessage());
+        String error = cause instanceof ExpectedFailure ? LABEL.matcher(message).replaceFirst("") : message;
         String added = cause instanceof ExpectedFailure ? String.valueOf(cause.getMessage()) : "";
         return error.contains(added)
                 ? error

@@ -153,7 +153,7 @@ public final class Reconciler {
             cleanUp(found);
         } catch (IOException e) {
             if (!failing) {
-                LOG.warn("The plans of restores cannot be read or changed; trying again", e);
+                LOG.warn("The plans of restores cannot be read or changed. The node tries again.", e);
             }
             failing = true;
         }
