@@ -2,9 +2,11 @@ package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.verify.BackupVerifier;
+import dev.outrigger.backup.internal.verify.ResultWriter;
 import dev.outrigger.backup.internal.verify.Scrub;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
@@ -28,6 +30,9 @@ public final class VerifyTask extends MaintenanceTask {
 
     /** The result of a job is bounded. The log has the complete list. */
     private static final int MAX_FINDINGS = 200;
+
+    /** The number of damaged backups that get a warning. The remedy is the same for the others. */
+    private static final int MAX_WARNED = 3;
 
     private final Consumer<Location> repair;
 
@@ -57,7 +62,7 @@ public final class VerifyTask extends MaintenanceTask {
         return TaskResult.of(json -> {
             verified.result().write(json, MAX_FINDINGS);
             json.field("stored", verified.stored());
-            warnOfKeys(json, repository);
+            warn(json, repository, List.of(verified.result()));
         });
     }
 
@@ -72,7 +77,7 @@ public final class VerifyTask extends MaintenanceTask {
             summary.recordAllVerified(result.damaged(), result.archived());
             return TaskResult.of(json -> {
                 write(json, result);
-                warnOfKeys(json, repository);
+                warn(json, repository, result.damaged());
             });
         } finally {
             // Also after a failure of the store: to the next attempt this damage is not new.
@@ -94,12 +99,20 @@ public final class VerifyTask extends MaintenanceTask {
         return scrub.run();
     }
 
-    private static void warnOfKeys(JsonWriter json, BackupRepository repository) {
+    /** The findings of an unreadable backup have their own remedy. */
+    private static void warn(JsonWriter json, BackupRepository repository, List<VerificationResult> results) {
+        List<String> warnings = new ArrayList<>();
         repository
                 .files()
                 .keyFault()
-                .ifPresent(fault -> json.strings(
-                        "warnings", List.of(Sentences.join("Nothing was decrypted, since the private keys are unusable", fault))));
+                .ifPresent(fault -> warnings.add(Sentences.join("Nothing was decrypted, since the private keys are unusable", fault)));
+        results.stream()
+                .filter(result -> result.outcome() == Outcome.DAMAGED)
+                .limit(MAX_WARNED)
+                .forEach(result -> warnings.add(ResultWriter.describeDamage(result, repository.location())));
+        if (!warnings.isEmpty()) {
+            json.strings("warnings", warnings);
+        }
     }
 
     private void record(BackupVerifier.Verified verified) {

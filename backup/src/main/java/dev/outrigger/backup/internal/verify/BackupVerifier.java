@@ -190,7 +190,7 @@ public final class BackupVerifier {
         }
         VerificationResult own = VerificationResult.of(id, token, found.size(), found);
         if (!repository.verifications().cover(id, found)) {
-            writer.logDamage(own);
+            writer.logDamageOfRestore(own);
             writer.store(own, Outcome.DAMAGED, List.of());
         }
         results.add(own);

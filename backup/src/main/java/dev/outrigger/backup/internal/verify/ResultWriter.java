@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
@@ -180,11 +181,27 @@ public final class ResultWriter {
                     result.findings().stream().map(DamagedFile::reason).collect(Collectors.joining(" "))));
             return;
         }
-        report("Backup " + result.id() + " is damaged (missing files: " + result.missing()
+        report(describeDamage(result, repository.location()));
+        logFiles(result);
+    }
+
+    /** Leaves the remedy to the restore that has met the damage, and reports it too. */
+    void logDamageOfRestore(VerificationResult result) {
+        control.log(describeDamage(result, repository.location()));
+        logFiles(result);
+    }
+
+    /** Says how a backup is damaged, and what to do. */
+    public static String describeDamage(VerificationResult result, Location location) {
+        return "Backup " + result.id() + " is damaged (missing files: " + result.missing()
                 + (result.hasDoubt() ? ", corrupt or unreadable files: " : ", corrupt files: ") + result.corrupt() + "). "
                 + (result.hasDoubt()
                         ? "Repair what keeps the store from returning files, and verify the backup again."
-                        : "Make a new backup, and find out what has changed or removed files at " + repository.location() + "."));
+                        : "Make a new backup, or put back intact copies of the files and verify again."
+                                + " Find out what has changed or removed files at " + location + ".");
+    }
+
+    private static void logFiles(VerificationResult result) {
         result.findings().stream()
                 .limit(MAX_LOGGED)
                 .forEach(finding -> LOG.warn(
