@@ -140,7 +140,7 @@ class SettingsInEffectTest {
         assertThat(named())
                 .containsExactlyInAnyOrderElementsOf(new BackupSettings(List.of(Settings.of(everySetting)))
                         .values().keySet().stream().map(BackupSettings::name).toList());
-        assertThat(check().message().orElseThrow()).endsWith("deletes nothing by retention");
+        assertThat(check().message().orElseThrow()).endsWith("deletes nothing by retention.");
         assertThat(check().action().orElseThrow()).contains("BackupsBuilder.settings()", "restart");
     }
 
@@ -191,7 +191,7 @@ class SettingsInEffectTest {
         open(SettingsInEffectTest::allInCode, Settings.of(all()), Settings.of(others));
 
         assertThat(named()).containsExactlyInAnyOrderElementsOf(others.keySet());
-        assertThat(check().message().orElseThrow()).endsWith(", so this node deletes nothing by retention");
+        assertThat(check().message().orElseThrow()).endsWith(", so this node deletes nothing by retention.");
     }
 
     @Test
@@ -318,7 +318,7 @@ class SettingsInEffectTest {
 
     private List<String> named() throws Exception {
         return check().message()
-                .map(message -> List.of(message.replaceAll(".* was given for |, so this node .*", "")
+                .map(message -> List.of(message.replaceAll(".* was given for |, so this node .*|\\.$", "")
                         .split(", ", -1)))
                 .orElse(List.of());
     }
