@@ -38,7 +38,8 @@ public record PeerFault(String cause, String action) {
         if (failure instanceof ProtocolException) {
             return new PeerFault(
                     "its port sends no complete HTTP answer",
-                    "Unless the member is just stopping, check " + ADDRESS
+                    // A proxy or a forwarded port accepts connections for a member that is down, and closes them.
+                    "Start the member. If it is already running, check " + ADDRESS
                             + ". It must have the sidecar's port, and https if the sidecar uses TLS.");
         }
         IoCause cause = IoCause.of(failure);
