@@ -162,7 +162,9 @@ class PermissionsTest {
         List<String> answers = node(7001, "022", "data", "/backups/b1/verify", "backup b2", "restore b2");
         shell("chown -R 7001 backups");
 
-        assertThat(answers.get(0)).contains(denied(LOCATION + "/pieces"));
+        assertThat(answers.get(0))
+                .containsPattern(
+                        "\\Q" + directory.resolve(LOCATION + "/pieces") + "\\E/[^ ]+\\.zst: permission is denied\\.");
         assertCompleted(answers.subList(1, 3));
         assertThat(node(7001, "022", "data", "/backups/b1/verify", "list").get(1))
                 .doesNotContain("\"status\":\"damaged\"");

@@ -182,7 +182,7 @@ class RecoveryAnswersTest {
         start("mq-1");
         assertThat(client.get("/ready").body()).contains("gate:outrigger-backup-wait-for-restore");
         await().untilAsserted(() -> assertThat(client.get("/ready?verbose").body())
-                .contains("restore its backup real (", "dismiss the replacement notice"));
+                .contains("restore its backup real (", "Dismiss the replacement notice only if"));
         assertThat(List.of("/ready", "/readyz", "/health/quick"))
                 .allMatch(probe -> client.get(probe).statusCode() == 503);
         assertThat(List.of("/livez", "/health", "/startup"))

@@ -139,7 +139,7 @@ class ReplicaStoreTest {
                             source, new LogPosition(1, 2), new LogPosition(1, 3), (rocks, batch) -> NOTHING))
                     .isInstanceOf(IOException.class)
                     .hasMessage(
-                            "the database is at LogPosition[term=1, index=1] (expected: LogPosition[term=1, index=2])");
+                            "the database is at LogPosition[term=1, index=1] instead of LogPosition[term=1, index=2]");
 
             assertThat(get(store, "a")).isEqualTo("2");
             assertThat(store.applied()).isEqualTo(new LogPosition(1, 2));
