@@ -170,7 +170,7 @@ class BucketBackupsTest {
         s3.answer("PutObject", Answer.error(400, "KMS.DisabledException"));
         String reason = "with 400 KMS.DisabledException: it cannot use the KMS key.";
 
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.task", Level.WARN)) {
             String answer = at.backUp("b1");
             assertThat(answer).contains(reason);
             JsonObject job = at.node.await(TestNode.jobIdOf(answer), "failed");
@@ -301,7 +301,7 @@ class BucketBackupsTest {
         assertThat(at.check().action().orElseThrow()).contains("allow-unconditional-store");
         assertThat(at.backUp("b1"))
                 .startsWith("501")
-                .contains("allow-unconditional-store", "allowUnconditionalStore()");
+                .contains("allow-unconditional-store", "code: allowUnconditionalStore");
     }
 
     /** Google Cloud Storage ignores the condition, and Backblaze B2 refuses it. */

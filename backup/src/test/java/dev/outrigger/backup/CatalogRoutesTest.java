@@ -206,7 +206,7 @@ class CatalogRoutesTest {
                 .isEqualTo(problem(
                         409,
                         "Backup 'b1' is not deleted, since it has the last good copy of table orders"
-                                + ". Make and verify a newer backup first. With last=true it is deleted all the same, and that copy may be lost for good."));
+                                + ". In all, it has the last good copy of 2 tables: orders, users. Make and verify a newer backup first. With last=true it is deleted all the same, and that copy may be lost for good."));
         assertThat(node.jobs("gc")).isEmpty();
         node.backUp("b2");
         assertThat(node.delete("/backups/b1?location=" + TEST_LOCATION)).startsWith("202 ");

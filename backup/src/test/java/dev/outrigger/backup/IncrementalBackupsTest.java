@@ -199,9 +199,14 @@ class IncrementalBackupsTest {
         content[300] ^= 1;
         node.store().pieces().changeUnnoticed(piece, content);
 
-        JsonObject finding = run("/backups/b2/verify").objects("findings").get(0);
+        JsonObject result = run("/backups/b2/verify");
+        JsonObject finding = result.objects("findings").get(0);
         Manifest next = backUp("b3");
 
+        assertThat(result.optionalStrings("warnings").orElseThrow())
+                .singleElement()
+                .asString()
+                .startsWith("Backup b2 is damaged (missing files: 0, corrupt files: 1). Make a new backup, or put back");
         assertThat(finding.string("file")).isEqualTo("shard-0-users-b2.pieces");
         assertThat(finding.string("reason")).startsWith("piece: pieces/" + piece + " has changed since it was written");
         assertThat(statuses()).isEqualTo(Map.of("b1", "damaged", "b2", "damaged", "b3", "completed"));

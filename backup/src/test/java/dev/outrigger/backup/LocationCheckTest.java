@@ -202,7 +202,7 @@ class LocationCheckTest {
     @Test
     void nothingIsTriedBeforeTheHostStartsTheWork() throws Exception {
         start(BackupsBuilder::startedByHost);
-        assertThat(check().details()).containsEntry("notes", "s3://bucket is not tried yet");
+        assertThat(check().details()).containsEntry("notes", "s3://bucket is not tried yet.");
         assertThat(operations).isEmpty();
         node.backups.start();
         // The search for older backups lists the location meanwhile.

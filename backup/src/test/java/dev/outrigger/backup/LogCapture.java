@@ -16,15 +16,23 @@ import org.slf4j.LoggerFactory;
 /** Captures the events of {@code outrigger.backup} until it is closed. Waits for the log thread by itself. */
 public final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger("outrigger.backup");
-    private final Level before = logger.getLevel();
+    private final Logger logger;
+    private final Level before;
     private final Queue<ILoggingEvent> events = new ConcurrentLinkedQueue<>();
 
-    private LogCapture() {}
+    private LogCapture(String name) {
+        logger = (Logger) LoggerFactory.getLogger(name);
+        before = logger.getLevel();
+    }
 
     public static LogCapture at(Level level) {
+        return of("outrigger.backup", level);
+    }
+
+    /** Captures another logger instead. */
+    public static LogCapture of(String name, Level level) {
         awaitWritten();
-        LogCapture log = new LogCapture();
+        LogCapture log = new LogCapture(name);
         log.start();
         log.logger.setLevel(level);
         log.logger.addAppender(log);

@@ -134,7 +134,7 @@ class RestoreRoutesTest {
                 .isEqualTo(
                         problem(
                                 409,
-                                "Table 'orders' exists already, so it was not restored."
+                                "Nothing was restored. Table 'orders' exists already, so it was not restored."
                 + " To keep it, give the restored one another name with rename, or set restore_mode to"
                 + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite."));
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"fail_if_exists\"")))

@@ -60,7 +60,7 @@ class AllowedLocationsTest {
     void aRefusalNamesTheLocationAndTheRoots() {
         assertThatThrownBy(() -> roots.check(Location.parse("s3://others/x/")))
                 .hasMessage("The location s3://others/x is not allowed on this node. Use a location at or under one of these: file://" + root
-                        + ", s3://backups/prod.");
+                        + ", s3://backups/prod. To allow another one, add it to the setting backup-roots, and restart the node.");
     }
 
     @Test

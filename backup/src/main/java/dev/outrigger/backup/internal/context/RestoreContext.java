@@ -74,18 +74,20 @@ public record RestoreContext(
         if (usable < needed) {
             throw new RejectedRequestException(
                     RejectedRequestException.Reason.NO_SPACE,
-                    "The restore needs " + needed + " bytes, but this node has only " + usable
-                            + " free. Free space on this node or enlarge its volume"
-                            + otherRemedy(needed, largestTable, usable));
+                    "The restore needs " + ReadableUnits.size(needed) + ", but the volume of this node's data has only "
+                            + ReadableUnits.size(usable) + " free. Free " + ReadableUnits.size(needed - usable)
+                            + " more there or enlarge it" + otherRemedy(needed, largestTable, usable));
         }
     }
 
     private static String otherRemedy(long needed, long largestTable, long usable) {
         if (largestTable <= usable) {
-            return ", or name fewer tables in table_names.";
+            return ", or restore table by table: name fewer tables in table_names.";
         }
-        return (largestTable < needed ? ". The largest table alone needs " + largestTable + " bytes" : "")
-                + ". If the restore replaces a table, you can also stop the node, move that table to another volume,"
-                + " and start with backup-paused=true.";
+        return (largestTable < needed
+                        ? ". You can restore table by table with table_names, but the largest table alone needs " + ReadableUnits.size(largestTable)
+                        : "")
+                + ". If a table to be replaced has a directory of its own, you can also stop the node, move that table to another volume,"
+                + " and start with backup-paused=true, which pauses schedules and retention.";
     }
 }

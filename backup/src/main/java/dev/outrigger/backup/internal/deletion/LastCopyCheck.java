@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.deletion;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -11,6 +12,7 @@ import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.retention.Retention;
 import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Checks that other backups of the same writer have copies of all tables of a backup that are as good, before it is deleted.
@@ -103,7 +106,7 @@ final class LastCopyCheck {
                         backup.id(),
                         lastCopy.get()
                                 + (beingDeleted.isEmpty() ? "" : ", while " + beingDeleted + " are being deleted"),
-                        "Make and verify a newer backup first");
+                        Sentences.join(allLastCopies(backup, staying), "Make and verify a newer backup first"));
             }
             WriterBackup other = others.next();
             if (Retention.lastCopy(other, staying).isEmpty()) {
@@ -116,6 +119,17 @@ final class LastCopyCheck {
                 beingDeleted.add(other.id().clientId());
             }
         }
+    }
+
+    /** The reason names only one table, and a new backup of that one would not be enough. */
+    private static String allLastCopies(WriterBackup backup, List<WriterBackup> staying) {
+        Set<TableName> kept = staying.stream()
+                .flatMap(other -> other.tables().stream().filter(other::isGood))
+                .collect(Collectors.toSet());
+        List<TableName> last = backup.tables().stream()
+                .filter(table -> backup.isGood(table) && !kept.contains(table))
+                .toList();
+        return last.size() > 1 ? "In all, it has the last good copy of " + last.size() + " tables: " + ReadableUnits.names(last) : "";
     }
 
     /** Tells whether a backup exists, and nobody deletes it. */

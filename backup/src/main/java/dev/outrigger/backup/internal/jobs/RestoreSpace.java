@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.jobs;
 
-import static dev.outrigger.backup.internal.catalog.ReadableUnits.size;
+import static dev.outrigger.backup.internal.context.ReadableUnits.size;
 
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.host.RestoreWarning;
@@ -61,7 +61,7 @@ final class RestoreSpace {
                                 "a restore needs " + size(bytesHere(table))
                                         + " while the old table is still there, and node "
                                         + services.backup().nodeId() + " has " + size(usable) + " free." + others
-                                        + " Enlarge the volume or free space on it. Otherwise you must stop the node, move"
+                                        + " Enlarge the volume or free space on it. Otherwise, if the table has a directory of its own, stop the node, move"
                                         + " the old table to another volume, and start with backup-paused=true for the restore"));
     }
 

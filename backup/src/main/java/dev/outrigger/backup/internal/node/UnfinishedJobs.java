@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.catalog.ReadableUnits;
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.RehearsalTask;
 import dev.outrigger.backup.internal.jobs.VerifyTask;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.replacement;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
-import dev.outrigger.backup.internal.catalog.ReadableUnits;
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;

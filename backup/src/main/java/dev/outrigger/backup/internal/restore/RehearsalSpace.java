@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.RestoreContext;
@@ -89,7 +90,7 @@ public final class RehearsalSpace {
         if (usable - needed < reserve) {
             throw new RejectedRequestException(
                     Reason.NO_SPACE,
-                    "There is too little space for a test restore of table " + table + ": it needs " + needed + " bytes beside a reserve of " + reserve + ", and the volume of the data directory has " + usable + " free. Free space there, or enlarge the volume.");
+                    "There is too little space for a test restore of table " + table + ": it needs " + ReadableUnits.size(needed) + " beside a reserve of " + ReadableUnits.size(reserve) + ", and the volume of the data directory has " + ReadableUnits.size(usable) + " free. Free space there, or enlarge the volume.");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.RestoreContext;
@@ -19,6 +20,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -226,7 +228,7 @@ public final class RestorePlanner {
             if (noTable.isEmpty() && target.equals(source.name())) {
                 noTable = layout.whyNoTable(target);
             }
-            TableState state = noTable.isPresent() ? TableState.SKIPPED : state(request.mode(), target);
+            TableState state = noTable.isPresent() ? TableState.SKIPPED : state(request, sources, target);
             if (state == TableState.STAGING) {
                 requireRestorable(target);
             }
@@ -244,19 +246,35 @@ public final class RestorePlanner {
         }
     }
 
-    private TableState state(RestoreMode mode, TableName target) throws Exception {
-        boolean skipped = switch (mode) {
+    private TableState state(RestoreRequest request, List<ManifestTable> sources, TableName target) throws Exception {
+        boolean skipped = switch (request.mode()) {
             case OVERWRITE -> false;
             case SKIP_IF_EXISTS -> context.target().exists(target);
             case FAIL_IF_EXISTS -> {
                 if (context.target().exists(target)) {
                     throw new RejectedRequestException(
-                            Reason.CONFLICT, String.valueOf(new TableExistsException(target).getMessage()));
+                            Reason.CONFLICT,
+                            Sentences.join(
+                                    nothingRestored(request, sources),
+                                    String.valueOf(new TableExistsException(target).getMessage())));
                 }
                 yield false;
             }
         };
         return skipped ? TableState.SKIPPED : TableState.STAGING;
+    }
+
+    /** Names all tables that are in the way, so that one more request is enough. */
+    private String nothingRestored(RestoreRequest request, List<ManifestTable> sources) throws Exception {
+        List<TableName> existing = new ArrayList<>();
+        for (ManifestTable source : sources) {
+            TableName target = request.renamed().getOrDefault(source.name(), source.name());
+            if (context.target().exists(target) && layout.whyNoTable(target).isEmpty()) {
+                existing.add(target);
+            }
+        }
+        return "Nothing was restored"
+                + (existing.size() > 1 ? ", since " + existing.size() + " of the tables exist: " + ReadableUnits.names(existing) : "");
     }
 
     /** Returns the tables of all running restores. An unreadable plan is never run, so it causes no conflict. */

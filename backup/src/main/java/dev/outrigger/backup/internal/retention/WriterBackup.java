@@ -116,7 +116,7 @@ public record WriterBackup(
     }
 
     /** Returns whether no file of a table is known to be damaged. */
-    boolean isGood(TableName table) {
+    public boolean isGood(TableName table) {
         return damagedTables.filter(damaged -> !damaged.contains(table)).isPresent();
     }
 

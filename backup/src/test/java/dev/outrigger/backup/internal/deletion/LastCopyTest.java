@@ -76,7 +76,7 @@ class LastCopyTest {
     @Test
     void anyOfSeveralCopiesCanBeDeletedButNotTheLast() throws Exception {
         location.backup("b1");
-        assertRefused("b1", "it has the last good copy of table empty");
+        assertRefused("b1", "it has the last good copy of table empty. In all, it has the last good copy of 2 tables: empty, users");
         location.backup("b2", "users");
         assertRefused("b1", "it has the last good copy of table empty");
         requireOtherCopies("b2");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.ExpectedFailure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.Proxy;
@@ -25,6 +26,7 @@ class MonitoredPlanStoreTest {
     void aFailureOfTheHostIsNotBlamedOnTheStoreOfBackups() {
         IOException failure = failureOfListing(new IOException("canary"));
 
+        assertThat(failure).as("logged without a stack").isInstanceOf(ExpectedFailure.class);
         assertThat(Repositories.describe(failure))
                 .startsWith("The cluster's shared state (PlanStore) does not answer.")
                 .doesNotContain("canary")

@@ -94,7 +94,7 @@ class RestorePlannerTest {
         assertRefused(
                 RestoreFixture.request(RestoreMode.FAIL_IF_EXISTS),
                 Reason.CONFLICT,
-                "Table 'orders' exists already, so it was not restored."
+                "Nothing was restored, since 2 of the tables exist: orders, users. Table 'orders' exists already, so it was not restored."
                 + " To keep it, give the restored one another name with rename, or set restore_mode to"
                 + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
     }
@@ -149,7 +149,7 @@ class RestorePlannerTest {
         assertRefused(
                 request(RestoreMode.FAIL_IF_EXISTS, Map.of("users", "other"), "users"),
                 Reason.CONFLICT,
-                "Table 'other' exists already, so it was not restored."
+                "Nothing was restored. Table 'other' exists already, so it was not restored."
                 + " To keep it, give the restored one another name with rename, or set restore_mode to"
                 + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
     }
@@ -219,7 +219,7 @@ class RestorePlannerTest {
         fixture.tables.usableBytes(100);
         assertThatThrownBy(() -> run(overwrite()))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessageMatching("The restore needs \\d+ bytes, but this node has only 100 free\\. Free space .*");
+                .hasMessageMatching("The restore needs [\\d.]+ k?B, but the volume of this node's data has only 100 B free\\. Free [\\d.]+ k?B more .*");
         assertThat(fixture.tables.contents()).isEqualTo(fixture.before);
     }
 

@@ -2,7 +2,7 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
-import dev.outrigger.backup.internal.catalog.ReadableUnits;
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.spi.TableName;
