@@ -10,6 +10,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.backup.store.file.DiskStreams;
 import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -79,6 +80,7 @@ class UnreadablePieceAtStoresTest {
                 builder -> builder.policy(BackupPolicy.at(root.toString()).incremental(5))
                         .opener(location -> failing(
                                 DirectoryStore.open((FileLocation) location, AllowedLocations.of(List.of(root))),
+                                (FileLocation) location,
                                 error)))) {
             Operator operator = withTwoBackups(real, root.toString());
             try (Stream<Path> pieces = Files.list(backups.resolve("pieces"))) {
@@ -89,7 +91,7 @@ class UnreadablePieceAtStoresTest {
                         .toString();
             }
 
-            assertOutcome(operator, expected, error);
+            assertOutcome(operator, expected, "the disk reports an I/O error");
         }
     }
 
@@ -116,7 +118,7 @@ class UnreadablePieceAtStoresTest {
     }
 
     /** Lets the file of the bad piece fail in its middle, with what the JDK throws for an error of the system. */
-    private ObjectStore failing(ObjectStore store, String error) {
+    private ObjectStore failing(ObjectStore store, FileLocation location, String error) {
         return (ObjectStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (proxy, method, arguments) -> {
                     if (method.getName().matches("read|readExpecting")
@@ -136,12 +138,12 @@ class UnreadablePieceAtStoresTest {
                         InputStream before =
                                 new ByteArrayInputStream(store.read(name, 4_096).orElseThrow());
                         return Optional.of(new ExactInputStream(
-                                new SequenceInputStream(before, sector),
+                                DiskStreams.ofFile(new SequenceInputStream(before, sector), location, badPiece),
                                 store.stat(name).orElseThrow()));
                     }
                     try {
                         Object result = method.invoke(store, arguments);
-                        return result instanceof ObjectStore pieces ? failing(pieces, error) : result;
+                        return result instanceof ObjectStore pieces ? failing(pieces, location, error) : result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
                     }
