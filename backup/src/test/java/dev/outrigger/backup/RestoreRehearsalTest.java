@@ -178,7 +178,7 @@ class RestoreRehearsalTest {
         node.tables.usableBytes(100);
         assertThat(node.post("/backups/b1/prove", LOCATION))
                 .startsWith("507 {\"error\":\"There is too little space for a test restore of table orders")
-                .contains("has 100 free");
+                .contains("has 100 B free");
         assertThat(node.jobs("prove")).isEmpty();
         assertThat(node.tables.staged()).isEmpty();
     }
@@ -194,7 +194,7 @@ class RestoreRehearsalTest {
         });
         assertThat(awaitFailure(node.jobs("prove").get(0).string("id")))
                 .startsWith("There is too little space for a test restore of table users")
-                .contains("has 100 free");
+                .contains("has 100 B free");
     }
 
     @Test

@@ -127,6 +127,13 @@ class RestoreRoutesTest {
     }
 
     @Test
+    void aRejectionNamesAllTablesThatExist() throws Exception {
+        assertThat(post(backupRequest("b1")))
+                .startsWith("409 ")
+                .contains("Nothing was restored, since 2 of the tables exist: orders, users. ");
+    }
+
+    @Test
     void anExistingTableIsRejectedSkippedOrReplaced() throws Exception {
         node.tables.put("orders", Map.of("0/data/a", "changed"));
         node.tables.remove(USERS);

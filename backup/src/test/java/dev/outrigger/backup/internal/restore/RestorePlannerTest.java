@@ -94,7 +94,7 @@ class RestorePlannerTest {
         assertRefused(
                 RestoreFixture.request(RestoreMode.FAIL_IF_EXISTS),
                 Reason.CONFLICT,
-                "Nothing was restored, since 2 of the tables exist: orders, users. Table 'orders' exists already, so it was not restored."
+                "Nothing was restored. Table 'orders' exists already, so it was not restored."
                 + " To keep it, give the restored one another name with rename, or set restore_mode to"
                 + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
     }
