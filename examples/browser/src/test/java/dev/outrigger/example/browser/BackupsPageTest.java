@@ -329,7 +329,7 @@ class BackupsPageTest {
         browser.click("All backups");
         browser.await(() -> browser.canClick("garbled"));
         browser.click("garbled");
-        awaitText("#backup", "malformed");
+        awaitText("#backup", "of backup garbled is damaged (JSON: ");
         browser.lookAt("backup-unreadable");
     }
 
