@@ -27,7 +27,8 @@ record BackupKeys(
             new BackupKeys(Optional.empty(), List.of(), false, false, TypedRecipients.NONE, Optional.empty());
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String SET_SIGNING_KEY = " Set backup-signing-key-file (or the application's code: signingKeyFile).";
+    private static final String SET_SIGNING_KEY =
+            " Set backup-signing-key-file (or the application's code: signingKeyFile).";
 
     Recipients recipients() {
         return typedRecipients.usable();
@@ -64,16 +65,18 @@ record BackupKeys(
         if (signingKey.isEmpty() && !alsoAccepted.isEmpty()) {
             throw new IllegalArgumentException(
                     "Other signing keys are accepted (backup-accept-signing-key-file), but this node has none of"
-                + " its own." + SET_SIGNING_KEY);
+                            + " its own." + SET_SIGNING_KEY);
         }
         if (recipients().encrypt() && signingKey.isEmpty()) {
-            throw new IllegalArgumentException("Encrypted backups need a signing key, since anybody who knows the public key could forge one." + SET_SIGNING_KEY);
+            throw new IllegalArgumentException(
+                    "Encrypted backups need a signing key, since anybody who knows the public key could forge one."
+                            + SET_SIGNING_KEY);
         }
         if (recipients().encrypt() && privateKeys.isEmpty() && policies.stream().anyMatch(BackupKeys::rehearses)) {
             throw new IllegalArgumentException(
                     "Test restores of encrypted backups are scheduled, but this node has no private key."
-                + " Set backup-identity-file (or the application's code: identityFile)."
-                + " If the key must stay off this node, set backup-prove-at=none, and test restores elsewhere.");
+                            + " Set backup-identity-file (or the application's code: identityFile)."
+                            + " If the key must stay off this node, set backup-prove-at=none, and test restores elsewhere.");
         }
         recipients().keys().forEach(BackupKeys::requireUsable);
         typedRecipients.notes().forEach(note -> LOG.warn("{}", note));
@@ -96,10 +99,14 @@ record BackupKeys(
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "The recipient '" + recipient + "' has a typing error: its checksum is wrong."
-                + " Copy the public key again, as age-keygen -y prints it.", e);
+                            + " Copy the public key again, as age-keygen -y prints it.",
+                    e);
         } catch (IOException e) {
-            throw new IllegalArgumentException("Cannot encrypt to the recipient '" + recipient + "'. Check that age-keygen has made this key, and that this Java runtime has X25519 and"
-                + " ChaCha20-Poly1305.", e);
+            throw new IllegalArgumentException(
+                    "Cannot encrypt to the recipient '" + recipient
+                            + "'. Check that age-keygen has made this key, and that this Java runtime has X25519 and"
+                            + " ChaCha20-Poly1305.",
+                    e);
         }
     }
 

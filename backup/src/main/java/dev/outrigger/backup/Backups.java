@@ -320,7 +320,8 @@ public final class Backups implements Extension, AutoCloseable {
                 .statusLine(
                         "backup",
                         new LibraryRegistrar.Line(
-                                () -> backupLine(metrics.lastBackup() + scheduler.report().outlook()),
+                                () -> backupLine(metrics.lastBackup()
+                                        + scheduler.report().outlook()),
                                 scheduler.report()::headline))
                 .statusLine("restore", outlook::line)
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))

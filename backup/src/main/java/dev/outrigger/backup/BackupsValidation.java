@@ -22,7 +22,8 @@ final class BackupsValidation {
     static void check(BackupsBuilder settings) {
         boolean isMember = settings.placement.isPresent();
         if (settings.roots.isEmpty()) {
-            throw new IllegalArgumentException("root: none (expected: at least one location for backups, in backup-roots or in code)");
+            throw new IllegalArgumentException(
+                    "root: none (expected: at least one location for backups, in backup-roots or in code)");
         }
         settings.roots.forEach(BackupsValidation::requireSupported);
         if (isMember && settings.plans.isEmpty()) {
@@ -47,7 +48,9 @@ final class BackupsValidation {
             if (ScheduledJob.Kind.BACKUP.scheduleIn(policy).isPresent()
                     && !settings.policies.paused()
                     && settings.isOnlyRead(location)) {
-                throw new IllegalArgumentException("Backups are scheduled at " + location + ", which the host has declared onlyRead. Schedule them at another location, or remove the schedule.");
+                throw new IllegalArgumentException(
+                        "Backups are scheduled at " + location
+                                + ", which the host has declared onlyRead. Schedule them at another location, or remove the schedule.");
             }
             requireRoomForJitter(policy);
             settings.policies.retention(location).ifPresent(rule -> warnOfOneSeries(policy, rule));

@@ -110,10 +110,9 @@ final class OperatorPolicy {
         }
         String names = String.join(", ", given);
         if (ofHost.size() > 1) {
-            throw new IllegalArgumentException(
-                    "Cannot apply " + names + ": the host has " + ofHost.size()
-                            + " backup policies, and it is not clear which one is meant."
-                + " Remove that from the settings, and change the policy in the host's code.");
+            throw new IllegalArgumentException("Cannot apply " + names + ": the host has " + ofHost.size()
+                    + " backup policies, and it is not clear which one is meant."
+                    + " Remove that from the settings, and change the policy in the host's code.");
         }
         if (location()
                 .filter(named -> roots.stream().noneMatch(root -> root.contains(named)))

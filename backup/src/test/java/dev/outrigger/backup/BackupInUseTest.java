@@ -241,8 +241,8 @@ class BackupInUseTest {
         assertThat(node.delete(route))
                 .isEqualTo(problem(
                         404,
-                        "No restore with the id '" + id + "' uses backup 'good'. GET /api/v1/backups/good"
-                                + AT_LOCATION + " lists those that do."));
+                        "No restore with the id '" + id + "' uses backup 'good'. GET /api/v1/backups/good" + AT_LOCATION
+                                + " lists those that do."));
         assertThat(delete()).startsWith("202 ");
     }
 }

@@ -193,7 +193,8 @@ class BackupMetricsTest {
         node.store().replace(archive, content);
         String job = jobIdOf(node.post("/restore", overwrite));
         node.await(job, "completed");
-        assertThat(node.get("/jobs/" + job)).contains("The file " + archive + " of backup b1 is damaged. Restore another backup");
+        assertThat(node.get("/jobs/" + job))
+                .contains("The file " + archive + " of backup b1 is damaged. Restore another backup");
         assertThat(MetricsText.of(node)).contains("outrigger_backup_shards{state=\"corrupt\"} 1");
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION))
                 .contains("\"status\":\"damaged\",\"fine\":0,\"missing\":0,\"corrupt\":1,\"findings\":[{\"file\":\""

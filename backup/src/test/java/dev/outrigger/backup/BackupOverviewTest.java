@@ -83,7 +83,9 @@ class BackupOverviewTest {
         assertThat(reachable.objects("locations"))
                 .extracting(location -> location.optionalString("error"))
                 .containsExactly(
-                        Optional.of("The location has not answered within 3 s. Name it in the parameter location to wait longer."), Optional.empty());
+                        Optional.of(
+                                "The location has not answered within 3 s. Name it in the parameter location to wait longer."),
+                        Optional.empty());
     }
 
     @Test

@@ -139,7 +139,8 @@ class BackupRoutesTest {
 
         assertThat(response)
                 .isEqualTo("500 {\"backup_id\":\"b1\",\"job_id\":\"" + jobIdOf(response) + "\",\"tables\":["
-                        + "{\"name\":\"users\",\"status\":\"failed\",\"error\":\"Cannot take or read the snapshot of table users. " + TableException.SEE_LOG + "\"}],"
+                        + "{\"name\":\"users\",\"status\":\"failed\",\"error\":\"Cannot take or read the snapshot of table users. "
+                        + TableException.SEE_LOG + "\"}],"
                         + "\"status\":\"failed\"}");
         assertThat(node.stored("b1").namesWithoutTombstone()).isEmpty();
         node.tables.setListener(StepListener.NONE);
@@ -255,8 +256,10 @@ class BackupRoutesTest {
                 .mapToObj(i -> "\"" + "t".repeat(88) + "-" + i + "\"")
                 .collect(Collectors.joining(",", "\"table_names\":[", "]"));
         assertThat(post(backupRequest("b1", longNames)))
-                .isEqualTo(problem(400, "The 690 names in table_names are too long for one job."
-                + " Name fewer tables, or leave out table_names to back up all."));
+                .isEqualTo(problem(
+                        400,
+                        "The 690 names in table_names are too long for one job."
+                                + " Name fewer tables, or leave out table_names to back up all."));
     }
 
     @Test
@@ -286,18 +289,16 @@ class BackupRoutesTest {
     void aLocationOutsideTheRootsIs403() {
         assertThat(post("{\"backup_id\":\"b1\",\"location\":\"s3://other/x\"}"))
                 .isEqualTo(problem(
-                        403, "The location s3://other/x is not allowed on this node. Use a location at or under one of these: s3://bucket."
- + " To allow another one, add it to the setting backup-roots, and restart the node."));
+                        403,
+                        "The location s3://other/x is not allowed on this node. Use a location at or under one of these: s3://bucket."
+                                + " To allow another one, add it to the setting backup-roots, and restart the node."));
     }
 
     @Test
     void anExistingIdIs409() {
         node.backUp("b1");
         assertThat(post(backupRequest("b1")))
-                .isEqualTo(
-                        problem(
-                                409,
-                                "Backup 'b1' exists already at this location. Choose another id."));
+                .isEqualTo(problem(409, "Backup 'b1' exists already at this location. Choose another id."));
     }
 
     @Test
@@ -329,8 +330,7 @@ class BackupRoutesTest {
         assertThat(awaitResponse(waiting)).startsWith("200 ");
         assertThat(awaitResponse(second))
                 .isEqualTo(problem(
-                        409,
-                        "The id 'b1' belongs to a backup of 2026-11-21T12:00:00Z. Choose another backup_id."));
+                        409, "The id 'b1' belongs to a backup of 2026-11-21T12:00:00Z. Choose another backup_id."));
     }
 
     @Test
@@ -353,7 +353,8 @@ class BackupRoutesTest {
                 MemoryStore.Operation.STAT,
                 new StoreException(StoreException.Kind.WAIT, "no answer", "canary: /var/secret", null));
         assertThat(post(backupRequest("b1")))
-                .isEqualTo(problem(503, "Because of an error, the store of backups is not available. no answer.") + " Retry-After: 5");
+                .isEqualTo(problem(503, "Because of an error, the store of backups is not available. no answer.")
+                        + " Retry-After: 5");
     }
 
     @Test
@@ -370,7 +371,10 @@ class BackupRoutesTest {
     void anUnusableStateDirectoryIsNamed() throws IOException {
         Files.move(directory.resolve("ops/tasks"), directory.resolve("moved"));
         assertThat(post(backupRequest("b1")))
-                .isEqualTo(problem(500, "The node cannot use its state directory: it does not exist. Check the path, and that its volume is mounted."));
+                .isEqualTo(
+                        problem(
+                                500,
+                                "The node cannot use its state directory: it does not exist. Check the path, and that its volume is mounted."));
     }
 
     @Test
@@ -392,7 +396,8 @@ class BackupRoutesTest {
                 new TestSidecar(), builder -> builder.opener(location -> new StoreWithoutConditionalPut(node.store())));
         node.sidecar.start();
 
-        assertThat(post(backupRequest("b1"))).startsWith("501 {\"error\":\"The store at " + TEST_LOCATION + " has no conditional writes.");
+        assertThat(post(backupRequest("b1")))
+                .startsWith("501 {\"error\":\"The store at " + TEST_LOCATION + " has no conditional writes.");
         node.close();
         node.install(
                 new TestSidecar(),
@@ -409,7 +414,9 @@ class BackupRoutesTest {
         node.close();
         node.install(new TestSidecar(), BackupsBuilder::startedByHost);
         node.sidecar.start();
-        assertThat(post(backupRequest("b1"))).isEqualTo(problem(503, "The node is starting, and takes no jobs yet. Try again in a few seconds.") + " Retry-After: 5");
+        assertThat(post(backupRequest("b1")))
+                .isEqualTo(problem(503, "The node is starting, and takes no jobs yet. Try again in a few seconds.")
+                        + " Retry-After: 5");
         assertThat(node.get("/backups?location=" + TEST_LOCATION))
                 .isEqualTo("200 {\"backups\":[],\"truncated\":false,\"next\":null}");
         node.backups.start();
@@ -417,7 +424,10 @@ class BackupRoutesTest {
         assertThat(node.backUp("b1")).startsWith("200 ");
 
         node.sidecar.lifecycle = Lifecycle.DRAINING;
-        String draining = problem(503, "The node is draining, and starts no job. Send the request to another node, or end the drain.") + " Retry-After: 5";
+        String draining = problem(
+                        503,
+                        "The node is draining, and starts no job. Send the request to another node, or end the drain.")
+                + " Retry-After: 5";
         assertThat(post(backupRequest("b2"))).isEqualTo(draining);
         assertThat(node.post("/restore", backupRequest("b1"))).isEqualTo(draining);
         assertThat(node.post("/backups/b1/verify", "{\"location\":\"" + TEST_LOCATION + "\"}"))
@@ -435,9 +445,12 @@ class BackupRoutesTest {
     @Test
     void requestsAfterCloseAre503() {
         node.backups.close();
-        assertThat(post(backupRequest("b1"))).isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " Retry-After: 5");
+        assertThat(post(backupRequest("b1")))
+                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.")
+                        + " Retry-After: 5");
         assertThat(node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}"))
-                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " Retry-After: 5");
+                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.")
+                        + " Retry-After: 5");
     }
 
     @Test
@@ -452,7 +465,8 @@ class BackupRoutesTest {
         });
         assertThat(awaitResponse(submit(backupRequest("b1"))))
                 .startsWith("500 ")
-                .contains("\"error\":\"Cannot take or read the snapshot of table users. " + TableException.SEE_LOG + "\"")
+                .contains(
+                        "\"error\":\"Cannot take or read the snapshot of table users. " + TableException.SEE_LOG + "\"")
                 .doesNotContain("canary");
     }
 }

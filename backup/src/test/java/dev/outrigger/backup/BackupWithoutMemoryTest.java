@@ -91,7 +91,8 @@ class BackupWithoutMemoryTest {
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
         assertThat(node.job(job).string("state")).isEqualTo("pending");
         assertThat(node.job(job).string("last_error"))
-                .isEqualTo("This node has no memory or no thread left for the data of backups. Give the process more memory (-Xmx), or raise its limit of threads.");
+                .isEqualTo(
+                        "This node has no memory or no thread left for the data of backups. Give the process more memory (-Xmx), or raise its limit of threads.");
 
         full.set(false);
         node.advance(Duration.ofMinutes(5));

@@ -76,7 +76,8 @@ class CanceledJobTest {
         node.await(job, "canceled");
         node.post("/jobs/" + job + "/retry", "");
         assertThat(node.await(job, "failed").string("last_error"))
-                .endsWith("belongs to a backup that was aborted. Request a new backup instead of trying its job again.");
+                .endsWith(
+                        "belongs to a backup that was aborted. Request a new backup instead of trying its job again.");
     }
 
     @Test
@@ -102,7 +103,8 @@ class CanceledJobTest {
 
         assertThat(node.job(job).longValue("attempts")).isEqualTo(1);
         assertThat(node.job(job).longValue("waits")).isPositive();
-        assertThat(node.job(job).string("last_error")).isEqualTo("Because of an error, the store of backups is not available. no answer.");
+        assertThat(node.job(job).string("last_error"))
+                .isEqualTo("Because of an error, the store of backups is not available. no answer.");
         node.store().setHook(StoreHooks.NONE);
         Awaitility.await().until(() -> {
             node.advance(Duration.ofMinutes(10)); // The garbage collection may have failed before, and wait.

@@ -98,7 +98,8 @@ class CatalogRoutesTest {
         assertThat(list("&limit=0")).startsWith("400 ");
         assertThat(list("&limit=1001")).startsWith("400 ");
         assertThat(list("&cursor=x"))
-                .isEqualTo(problem(400, "cursor: malformed (expected: the value of the field next in the previous page)"));
+                .isEqualTo(
+                        problem(400, "cursor: malformed (expected: the value of the field next in the previous page)"));
         assertThat(node.get("/backups/..?location=" + TEST_LOCATION)).startsWith("400 {\"error\":\"backup_id: ");
         assertThat(node.delete("/backups/cluster?location=" + TEST_LOCATION))
                 .startsWith("400 {\"error\":\"backup_id: ");
@@ -127,8 +128,10 @@ class CatalogRoutesTest {
     void aBackupIsReturnedWithItsLastVerification() {
         node.backUp("b1");
         assertThat(node.get("/backups/b2?location=" + TEST_LOCATION))
-                .isEqualTo(problem(
-                        404, "There is no backup 'b2' at this location. Check the location, and take the id from its list of backups."));
+                .isEqualTo(
+                        problem(
+                                404,
+                                "There is no backup 'b2' at this location. Check the location, and take the id from its list of backups."));
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION))
                 .startsWith("200 {\"manifest\":{\"format_version\":1,")
                 .endsWith(
@@ -203,10 +206,11 @@ class CatalogRoutesTest {
     void theLastGoodCopyOfATableIsDeletedOnlyIfTheRequestSaysSo() {
         node.backUp("b1");
         assertThat(node.delete("/backups/b1?location=" + TEST_LOCATION))
-                .isEqualTo(problem(
-                        409,
-                        "Backup 'b1' is not deleted, since it has the last good copy of table orders"
-                                + ". In all, it has the last good copy of 2 tables: orders, users. Make and verify a newer backup first. With last=true it is deleted all the same, and that copy may be lost for good."));
+                .isEqualTo(
+                        problem(
+                                409,
+                                "Backup 'b1' is not deleted, since it has the last good copy of table orders"
+                                        + ". In all, it has the last good copy of 2 tables: orders, users. Make and verify a newer backup first. With last=true it is deleted all the same, and that copy may be lost for good."));
         assertThat(node.jobs("gc")).isEmpty();
         node.backUp("b2");
         assertThat(node.delete("/backups/b1?location=" + TEST_LOCATION)).startsWith("202 ");

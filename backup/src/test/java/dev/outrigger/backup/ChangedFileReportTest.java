@@ -165,8 +165,10 @@ class ChangedFileReportTest {
         assertThat(node.delete("/changed-files/orders?location=s3://other/x" + version))
                 .startsWith("403 ");
         assertThat(node.delete("/changed-files/users" + AT + version))
-                .isEqualTo(problem(
-                        404, "Writer node-1 has recorded no changed files of table 'users'. Check table, writer and location against the list of changed files."));
+                .isEqualTo(
+                        problem(
+                                404,
+                                "Writer node-1 has recorded no changed files of table 'users'. Check table, writer and location against the list of changed files."));
         assertThat(node.get("/changed-files")).isEqualTo(problem(400, "Missing query parameter: location"));
         assertThat(json(node.get(LIST)).objects("records")).hasSize(1);
     }

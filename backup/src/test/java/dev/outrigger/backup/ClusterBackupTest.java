@@ -298,7 +298,8 @@ class ClusterBackupTest {
         cluster.clock.jump(Duration.ofDays(-1));
         cluster.clock.advance(Duration.ofSeconds(31));
         release.countDown();
-        assertThat(node("n2").await(job, "failed").string("last_error")).startsWith("This member has stopped its work, since it no longer heard from the coordinator.");
+        assertThat(node("n2").await(job, "failed").string("last_error"))
+                .startsWith("This member has stopped its work, since it no longer heard from the coordinator.");
     }
 
     @Test

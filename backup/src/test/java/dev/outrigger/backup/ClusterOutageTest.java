@@ -290,7 +290,8 @@ class ClusterOutageTest {
             }
         });
 
-        assertThat(awaitWaiting(job).string("last_error")).startsWith("The cluster's shared state (PlanStore) does not answer. Check that a majority");
+        assertThat(awaitWaiting(job).string("last_error"))
+                .startsWith("The cluster's shared state (PlanStore) does not answer. Check that a majority");
         advanceUntil(
                 job,
                 Duration.ofSeconds(10),

@@ -178,7 +178,9 @@ class ClusterRehearsalTest {
             }
         });
         assertThat(cluster.node("n1").await(prove(), "failed").string("last_error"))
-                .isEqualTo("Member n3 could not do its part. Table upper has failed the test restore. It could not be written or opened beside the live tables. " + TableException.SEE_LOG);
+                .isEqualTo(
+                        "Member n3 could not do its part. Table upper has failed the test restore. It could not be written or opened beside the live tables. "
+                                + TableException.SEE_LOG);
         cluster.node("n3").tables.setListener(StepListener.NONE);
         assertThatNothingIsLeft();
     }

@@ -130,7 +130,8 @@ class ClusterShortOutageTest {
         cluster.clock.advance(Duration.ofSeconds(31));
 
         String part = n2.jobs(ShardTask.TYPE).get(0).string("id");
-        assertThat(n2.await(part, "failed").string("last_error")).startsWith("This member has stopped its work, since it no longer heard from the coordinator.");
+        assertThat(n2.await(part, "failed").string("last_error"))
+                .startsWith("This member has stopped its work, since it no longer heard from the coordinator.");
         assertThat(n2.tables.leftovers()).isEmpty();
     }
 

@@ -148,10 +148,7 @@ class DestructiveRequestTest {
         }
         assertThat(send(call, "dry_run:true", ""))
                 .isEqualTo(problem(400, "dry_run:true: no value (expected: dry_run=…)"));
-        assertThat(List.of(
-                        send(call, "dry_run", ""),
-                        send(call, "dry_run=ture", ""),
-                        send(call, "", "\"dry_run\":1")))
+        assertThat(List.of(send(call, "dry_run", ""), send(call, "dry_run=ture", ""), send(call, "", "\"dry_run\":1")))
                 .allSatisfy(response -> assertThat(response).startsWith("400 {\"error\":\"dry_run: "));
         assertThat(List.of(
                         send(call, "", "\"dry_run\":True"),

@@ -152,7 +152,8 @@ class DirectoryBackupTest {
     }
 
     private static String skipped(String table, String why) {
-        return table + " skipped: The directory of this name is no table on this node, and stays as it is: " + why + ". If you need its data, restore the table under another name, with rename in the request.";
+        return table + " skipped: The directory of this name is no table on this node, and stays as it is: " + why
+                + ". If you need its data, restore the table under another name, with rename in the request.";
     }
 
     private static List<String> warningsOf(JsonObject result) {
@@ -242,9 +243,11 @@ class DirectoryBackupTest {
 
         assertThat(tablesOf(backUp("b1")))
                 .containsExactly(
-                        "buggy failed: The table could not be closed, read or opened for its snapshot. " + TableException.SEE_LOG,
+                        "buggy failed: The table could not be closed, read or opened for its snapshot. "
+                                + TableException.SEE_LOG,
                         "odd failed: The file 'latest' is a link, a socket or a device, which backups cannot store."
-                + " Move it out of the table, or replace a link by its target. " + TableException.EXCLUDE,
+                                + " Move it out of the table, or replace a link by its target. "
+                                + TableException.EXCLUDE,
                         "orders completed",
                         "users completed");
         restore("b1");
@@ -394,7 +397,7 @@ class DirectoryBackupTest {
                 .containsExactly(
                         "The backup leaves out 'logs' in the data directory: the setting tables leaves it out.",
                         "The backup leaves out 'orders.id' in the data directory: only directories are tables;"
-                + " move a file into one to back it up.",
+                                + " move a file into one to back it up.",
                         "As the application asks with excluded(), the backup of table orders leaves out 'LOCK'.");
         JsonObject job = json(send(Method.GET, "/jobs/" + backup.string("job_id"), ""));
         assertThat(warningsOf(job.object("result"))).isEqualTo(warningsOf(backup));

@@ -124,7 +124,11 @@ class DroppedTableTest {
         declare("orders", "");
         assertThat(withdraw()).isEqualTo("204 ");
         assertThat(declarations()).isEmpty();
-        assertThat(withdraw()).isEqualTo(problem(404, "Table 'orders' is not marked as dropped for the writer 'node-1' at " + TEST_LOCATION + ", so there is nothing to undo. Check the name, the writer and the location."));
+        assertThat(withdraw())
+                .isEqualTo(problem(
+                        404,
+                        "Table 'orders' is not marked as dropped for the writer 'node-1' at " + TEST_LOCATION
+                                + ", so there is nothing to undo. Check the name, the writer and the location."));
         collectGarbage();
         assertThat(ids()).containsExactly("full", "later-2");
     }
@@ -132,12 +136,20 @@ class DroppedTableTest {
     @Test
     void onlyATableThatDoesNotExistAndHasCopiesIsDeclaredDropped() throws Exception {
         assertThat(declare("users", ""))
-                .isEqualTo(problem(409, "Table 'users' still exists, so it cannot be marked as dropped."
-                + " Check the name, or send the request after the table has been dropped."));
+                .isEqualTo(problem(
+                        409,
+                        "Table 'users' still exists, so it cannot be marked as dropped."
+                                + " Check the name, or send the request after the table has been dropped."));
         assertThat(declare("order", ""))
-                .isEqualTo(problem(404, "No backup of writer node-1 has a table 'order'. Check table, writer and location against the list of backups."));
+                .isEqualTo(
+                        problem(
+                                404,
+                                "No backup of writer node-1 has a table 'order'. Check table, writer and location against the list of backups."));
         assertThat(declare("orders", "&writer=node-2"))
-                .isEqualTo(problem(404, "No backup of writer node-2 has a table 'orders'. Check table, writer and location against the list of backups."));
+                .isEqualTo(
+                        problem(
+                                404,
+                                "No backup of writer node-2 has a table 'orders'. Check table, writer and location against the list of backups."));
         assertThat(declare("orders", "&writer=")).startsWith("400 {\"error\":\"writer: ");
         assertThat(responseText(node.send(Method.PUT, "/dropped-tables/orders", "")))
                 .isEqualTo(problem(400, "Missing query parameter: location"));

@@ -76,7 +76,9 @@ class EncryptedClusterTest {
 
     private void assertThatTheThirdRefuses(TestCluster.Node first) throws IOException {
         assertThat(first.post("/backup", backupRequest("b1")))
-                .contains("\"status\":\"partial\"", "Member n3 could not do its part. The members encrypt to different keys");
+                .contains(
+                        "\"status\":\"partial\"",
+                        "Member n3 could not do its part. The members encrypt to different keys");
         assertThat(dataFiles()).hasSize(3).noneMatch(name -> name.contains("upper"));
     }
 

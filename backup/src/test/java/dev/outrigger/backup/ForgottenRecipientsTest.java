@@ -67,12 +67,12 @@ class ForgottenRecipientsTest {
         restart(ForgottenRecipientsTest::forgetful);
 
         assertThat(node.backUp("b2"))
-                .isEqualTo(
-                        TestNode.problem(
-                                409,
-                                "The backup is refused, because this node has no public keys (recipients) to encrypt it, although " + NEWEST + ". Start this node with its backup-recipients-file"
- + " (or the application's code: encryptTo). Only if everybody who can read the location may read the data, set"
-                + " backup-allow-clear (or the application's code: allowClear)."));
+                .isEqualTo(TestNode.problem(
+                        409,
+                        "The backup is refused, because this node has no public keys (recipients) to encrypt it, although "
+                                + NEWEST + ". Start this node with its backup-recipients-file"
+                                + " (or the application's code: encryptTo). Only if everybody who can read the location may read the data, set"
+                                + " backup-allow-clear (or the application's code: allowClear)."));
         assertThat(node.stored("b2").names()).noneMatch(name -> name.contains("-b2") || name.startsWith("b2"));
     }
 

@@ -206,7 +206,8 @@ class IncrementalBackupsTest {
         assertThat(result.optionalStrings("warnings").orElseThrow())
                 .singleElement()
                 .asString()
-                .startsWith("Backup b2 is damaged (missing files: 0, corrupt files: 1). Make a new backup, or put back");
+                .startsWith(
+                        "Backup b2 is damaged (missing files: 0, corrupt files: 1). Make a new backup, or put back");
         assertThat(finding.string("file")).isEqualTo("shard-0-users-b2.pieces");
         assertThat(finding.string("reason")).startsWith("piece: pieces/" + piece + " has changed since it was written");
         assertThat(statuses()).isEqualTo(Map.of("b1", "damaged", "b2", "damaged", "b3", "completed"));

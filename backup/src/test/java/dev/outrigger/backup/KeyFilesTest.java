@@ -82,7 +82,9 @@ class KeyFilesTest {
         Files.createSymbolicLink(file, Path.of("..data/key"));
         startWith(IDENTITY, file);
         node.backUp("b1");
-        assertThat(restore()).startsWith("422 ").contains("it has no private key", file + " (" + IDENTITY + "): it does not exist");
+        assertThat(restore())
+                .startsWith("422 ")
+                .contains("it has no private key", file + " (" + IDENTITY + "): it does not exist");
         assertThat(check().status()).isEqualTo(HealthResult.healthy().status());
 
         Path version = Files.createDirectory(directory.resolve("..1"));
@@ -186,7 +188,8 @@ class KeyFilesTest {
             assertThatThrownBy(() -> startWith(setting, file))
                     .isInstanceOf(IOException.class)
                     .hasMessageStartingWith("Cannot read " + file + " (" + setting + "): it has more than 1 MiB");
-            assertThatThrownBy(() -> startWith(setting, file + "2")).hasMessageContaining(file + "2 (" + setting + "): it does not exist");
+            assertThatThrownBy(() -> startWith(setting, file + "2"))
+                    .hasMessageContaining(file + "2 (" + setting + "): it does not exist");
         }
     }
 
@@ -194,7 +197,8 @@ class KeyFilesTest {
     void aSkippedRecipientNeverLeadsToABackupInClear() throws Exception {
         for (String text : List.of(SSH, "", "# " + OTHER.recipient())) {
             Files.writeString(file, text);
-            assertThatThrownBy(() -> startWith(RECIPIENTS, file)).hasMessageStartingWith("Cannot use " + file + " (" + RECIPIENTS + "): ");
+            assertThatThrownBy(() -> startWith(RECIPIENTS, file))
+                    .hasMessageStartingWith("Cannot use " + file + " (" + RECIPIENTS + "): ");
         }
 
         Files.writeString(file, OTHER.recipient() + " # online\n" + SSH);
@@ -259,7 +263,9 @@ class KeyFilesTest {
                         .settings(setting(IDENTITY, "None"))));
         node.backUp("b1");
 
-        assertThat(restore()).contains("it has no private key", OFFLINE.recipient()).doesNotContain(ONLINE.recipient());
+        assertThat(restore())
+                .contains("it has no private key", OFFLINE.recipient())
+                .doesNotContain(ONLINE.recipient());
     }
 
     @Test

@@ -92,7 +92,8 @@ class LateCancelTest {
             assertThat(node.job(job).string("state")).isEqualTo("failed");
             assertThat(node.job(job).string("last_error"))
                     .isEqualTo(
-                            "The restore could not be canceled cleanly, so tables may still be restored. The application cannot tell whether table orders exists. " + TableException.SEE_LOG);
+                            "The restore could not be canceled cleanly, so tables may still be restored. The application cannot tell whether table orders exists. "
+                                    + TableException.SEE_LOG);
             assertThat(node.restart().tables.leftovers()).isNotEmpty().isEqualTo(before);
         }
     }
@@ -116,7 +117,8 @@ class LateCancelTest {
             node.post("/jobs/" + job + "/cancel", "");
             Awaitility.await().until(() -> hasEnded(node.job(job)));
             assertThat(node.job(job).string("state")).isEqualTo("failed");
-            assertThat(node.job(job).string("last_error")).startsWith("The restore could not be canceled cleanly, so tables may still be restored.");
+            assertThat(node.job(job).string("last_error"))
+                    .startsWith("The restore could not be canceled cleanly, so tables may still be restored.");
         }
     }
 
@@ -170,7 +172,8 @@ class LateCancelTest {
             coordinator.post("/jobs/" + job + "/cancel", "");
             Awaitility.await().until(() -> hasEnded(coordinator.job(job)));
             assertThat(coordinator.job(job).string("state")).isEqualTo("failed");
-            assertThat(coordinator.job(job).string("last_error")).startsWith("The restore could not be canceled cleanly, so tables may still be restored.");
+            assertThat(coordinator.job(job).string("last_error"))
+                    .startsWith("The restore could not be canceled cleanly, so tables may still be restored.");
 
             cluster.plans.setListener(StepListener.NONE);
             Awaitility.await()

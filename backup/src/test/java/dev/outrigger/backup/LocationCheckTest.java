@@ -31,8 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocationCheckTest {
 
     private static final String ROOT = "s3://bucket";
-    private static final String REFUSED =
-            "No backup can be written at s3://bucket. 403 AccessDenied.";
+    private static final String REFUSED = "No backup can be written at s3://bucket. 403 AccessDenied.";
 
     @TempDir
     Path directory;
@@ -105,14 +104,16 @@ class LocationCheckTest {
             node.store(ROOT).setHook(new Hook() {
                 @Override
                 public void before(Operation operation, String name) throws IOException {
-                    throw new StoreException(StoreException.Kind.WAIT, "Cannot connect. Check it.", new ConnectException());
+                    throw new StoreException(
+                            StoreException.Kind.WAIT, "Cannot connect. Check it.", new ConnectException());
                 }
             });
             node.clock.advance(Duration.ofMinutes(5));
 
             awaitFailure("No backup can be written at s3://bucket. Cannot connect.");
             assertThat(check().action()).hasValue("Check it.");
-            assertThat(log.events()).noneMatch(event -> event.getFormattedMessage().contains("cannot be used"));
+            assertThat(log.events())
+                    .noneMatch(event -> event.getFormattedMessage().contains("cannot be used"));
         }
     }
 
@@ -220,8 +221,7 @@ class LocationCheckTest {
                 new NodeAtRealStore(directory, missing.toString(), builder -> builder.root(outer.toString()));
         node = real.node;
 
-        assertThat(real.check().message().orElseThrow())
-                .contains(missing + ". ", "for backups does not exist");
+        assertThat(real.check().message().orElseThrow()).contains(missing + ". ", "for backups does not exist");
         assertThat(outer).isEmptyDirectory();
 
         Files.createDirectory(missing);

@@ -119,7 +119,8 @@ class LostDataTest {
         awaitDegraded();
         HealthResult result = check("backup-replacement");
         assertThat(result.status()).as("which fires the alert CheckFailing").isEqualTo(HealthStatus.UNHEALTHY);
-        assertThat(result.message().orElseThrow()).contains("may have lost its data", "as on a new disk", "under its name node-1");
+        assertThat(result.message().orElseThrow())
+                .contains("may have lost its data", "as on a new disk", "under its name node-1");
         assertThat(result.action().orElseThrow()).contains("restore its backup real (", "DELETE /api/v1/replacement");
         assertThat(waits()).isFalse();
     }

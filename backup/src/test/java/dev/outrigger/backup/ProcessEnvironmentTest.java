@@ -153,9 +153,7 @@ class ProcessEnvironmentTest {
     @Test
     void missingCredentialsHaveAMessageOfTheirOwn() {
         assertThat(node(List.of("OUTRIGGER_S3_ENDPOINT=http://127.0.0.1:1"), List.of(), "s3://backups/kv"))
-                .contains(
-                        "backup: 503",
-                        "There are no credentials for s3://backups/kv. Set AWS_ACCESS_KEY_ID");
+                .contains("backup: 503", "There are no credentials for s3://backups/kv. Set AWS_ACCESS_KEY_ID");
     }
 
     @Test
@@ -172,7 +170,8 @@ class ProcessEnvironmentTest {
             assumeTrue(disk.isMounted(), "this process may not mount");
             String output = node(List.of("LC_ALL=C.UTF-8", "LANGUAGE=de"), List.of(), root.toString());
 
-            assertThat(output).contains("check: No backup can be written", "the file system is read-only", "backup: 502");
+            assertThat(output)
+                    .contains("check: No backup can be written", "the file system is read-only", "backup: 502");
             assumeFalse(output.contains("Read-only file system"), "the C library has no translations");
         }
     }

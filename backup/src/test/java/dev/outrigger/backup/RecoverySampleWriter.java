@@ -60,13 +60,16 @@ final class RecoverySampleWriter {
         host.start();
         host.node.store().setHook(StoreHooks.failing(Operation.READ, ".tar.zst.age"));
         String job = host.requestRestore("monday", "");
-        Operator.soon().until(() -> host.node.job(job).optionalString("last_error").isPresent());
+        Operator.soon()
+                .until(() -> host.node.job(job).optionalString("last_error").isPresent());
         host.close();
         host.restoreWithTool("monday");
         host.openTables();
         host.node.install(new TestSidecar());
         host.close();
-        assertThat(host.state.resolve("tool-restores.json")).content().doesNotContain("\"superseded\":[]", "\"unsettled\":[]");
+        assertThat(host.state.resolve("tool-restores.json"))
+                .content()
+                .doesNotContain("\"superseded\":[]", "\"unsettled\":[]");
     }
 
     /** Since the location has the backup of another writer, the node never stops searching there. */
@@ -77,10 +80,13 @@ final class RecoverySampleWriter {
         host.loseTheDisk();
         host.settings = RecoverySampleWriter::waiting;
         host.start();
-        host.eventually(() -> assertThat(host.state.resolve("restore-wait.json")).exists());
+        host.eventually(
+                () -> assertThat(host.state.resolve("restore-wait.json")).exists());
         host.node.store().setHook(StoreHooks.failingAlways());
         host.restart();
-        Operator.soon().until(() -> host.node.jobs("gc").get(0).optionalString("last_error").isPresent());
+        Operator.soon()
+                .until(() ->
+                        host.node.jobs("gc").get(0).optionalString("last_error").isPresent());
         host.close();
     }
 

@@ -107,8 +107,9 @@ class ReleasedRetentionTest {
             host.operator.backUp("wednesday");
             assertThat(host.backups()).containsOnly("monday", "wednesday");
 
-            JsonObject record =
-                    json(host.node.get("/changed-files" + AT)).objects("records").get(0);
+            JsonObject record = json(host.node.get("/changed-files" + AT))
+                    .objects("records")
+                    .get(0);
             JsonObject change = record.object("change");
             assertThat(change.optionalStrings("files")).contains(List.of("data/b"));
             assertThat(change.longValue("shard")).isEqualTo(1);
@@ -132,7 +133,9 @@ class ReleasedRetentionTest {
 
             assertThat(host.backups()).containsOnly("tuesday");
             assertThat(host.node.get("/backups/sunday" + AT))
-                    .contains(ofRule.string("by"), Instant.parse(ofRule.string("at")).toString());
+                    .contains(
+                            ofRule.string("by"),
+                            Instant.parse(ofRule.string("at")).toString());
             assertThat(host.node.get("/backups/monday" + AT)).contains(ofRequest);
         }
     }

@@ -122,7 +122,8 @@ class RestartTest {
         assertThat(node.plans.list()).isEmpty();
         assertThat(node.tables.leftovers()).isEmpty();
         assertThat(node.job(job).string("last_error"))
-                .isEqualTo("No table was restored. Because of an error, the store of backups is not available. no answer.");
+                .isEqualTo(
+                        "No table was restored. Because of an error, the store of backups is not available. no answer.");
     }
 
     @Test
@@ -201,7 +202,7 @@ class RestartTest {
         node.await(orphan, "failed");
         assertThat(node.job(orphan).string("last_error"))
                 .isEqualTo("The record of this restore's progress is gone or unreadable, so the job cannot continue."
-                + " Check the tables, and request the restore again.");
+                        + " Check the tables, and request the restore again.");
     }
 
     @Test

@@ -146,8 +146,9 @@ class RestoreRehearsalTest {
             }
         });
         assertThat(awaitFailure(prove("b1")))
-                .startsWith("Table users has failed the test restore."
-                + " The files of shard 0 are intact, but the application finds other content in them than at the backup.");
+                .startsWith(
+                        "Table users has failed the test restore."
+                                + " The files of shard 0 are intact, but the application finds other content in them than at the backup.");
         assertThat(backup("b1").optionalString("proven_by")).isEmpty();
     }
 
@@ -169,7 +170,9 @@ class RestoreRehearsalTest {
             }
         });
         assertThat(awaitFailure(prove("b1")))
-                .isEqualTo("Table users has failed the test restore. It could not be written or opened beside the live tables. " + TableException.SEE_LOG);
+                .isEqualTo(
+                        "Table users has failed the test restore. It could not be written or opened beside the live tables. "
+                                + TableException.SEE_LOG);
     }
 
     @Test
@@ -211,10 +214,9 @@ class RestoreRehearsalTest {
         node.backUp("b1");
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
         assertThat(awaitFailure(prove("b1")))
-                .isEqualTo(
-                        "Table users has failed the test restore."
-                + " The file shard-0-users-b1.tar.zst of backup b1 is missing."
-                + " Restore another backup, or put an intact copy of the file at the location and try again.");
+                .isEqualTo("Table users has failed the test restore."
+                        + " The file shard-0-users-b1.tar.zst of backup b1 is missing."
+                        + " Restore another backup, or put an intact copy of the file at the location and try again.");
         assertThat(backup("b1").string("status")).isEqualTo("damaged");
     }
 
@@ -340,7 +342,7 @@ class RestoreRehearsalTest {
         String restore = jobIdOf(node.post("/restore", TestNode.backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
         assertThat(node.await(job, "failed").string("last_error"))
                 .isEqualTo("The test restore has waited too long for real restores, which have priority."
-                + " Repeat it when they have ended.");
+                        + " Repeat it when they have ended.");
         assertThat(metrics()).contains("outrigger_backup_prove_failures_total 1");
         busy.set(false);
         node.await(restore, "completed");

@@ -142,8 +142,8 @@ class RestoreRoutesTest {
                         problem(
                                 409,
                                 "Nothing was restored. Table 'orders' exists already, so it was not restored."
-                + " To keep it, give the restored one another name with rename, or set restore_mode to"
-                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite."));
+                                        + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                                        + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite."));
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"fail_if_exists\"")))
                 .startsWith("409 ");
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"FAIL\"")))
@@ -237,8 +237,10 @@ class RestoreRoutesTest {
         node.tables.remove(ORDERS);
         node.tables.remove(USERS);
         assertThat(post(backupRequest("b2")))
-                .isEqualTo(problem(
-                        404, "There is no backup 'b2' at this location. Check the location, and take the id from its list of backups."));
+                .isEqualTo(
+                        problem(
+                                404,
+                                "There is no backup 'b2' at this location. Check the location, and take the id from its list of backups."));
         assertThat(post(backupRequest("b1", "\"table_names\":[\"none\"]")))
                 .isEqualTo(problem(400, "There is no table 'none' that is in the backup. Choose from: orders, users."));
         assertThat(post("{\"backup_id\":\"b1\",\"location\":\"s3://other/x\"}")).startsWith("403 ");
@@ -246,8 +248,12 @@ class RestoreRoutesTest {
         assertThat(post(backupRequest("b1"))).startsWith("507 {\"error\":\"The restore needs ");
         node.tables.usableBytes(Long.MAX_VALUE);
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
-        assertThat(post(backupRequest("b1"))).isEqualTo(problem(422, "The file shard-0-users-b1.tar.zst of backup b1 is missing."
-                + " Restore another backup, or put an intact copy of the file at the location and try again."));
+        assertThat(post(backupRequest("b1")))
+                .isEqualTo(
+                        problem(
+                                422,
+                                "The file shard-0-users-b1.tar.zst of backup b1 is missing."
+                                        + " Restore another backup, or put an intact copy of the file at the location and try again."));
         node.store().replace(new ObjectName("b1-cluster-metadata.json"), "{canary".getBytes(StandardCharsets.UTF_8));
         assertThat(post(backupRequest("b1"))).startsWith("422 ").doesNotContain("canary");
 
@@ -270,7 +276,10 @@ class RestoreRoutesTest {
                 backups.install(other.sidecar);
                 other.sidecar.start();
                 assertThat(other.post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")))
-                        .isEqualTo(problem(422, "Backup 'b1' was made by the product 'kv-node', but this node is 'other'. Choose a backup of this product, or check the location."));
+                        .isEqualTo(
+                                problem(
+                                        422,
+                                        "Backup 'b1' was made by the product 'kv-node', but this node is 'other'. Choose a backup of this product, or check the location."));
             }
         }
     }
@@ -297,7 +306,8 @@ class RestoreRoutesTest {
         node.backups.close();
 
         assertThat(post(backupRequest("b1", "\"table_names\":[\"orders\"]")))
-                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " Retry-After: 5");
+                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.")
+                        + " Retry-After: 5");
         assertThat(node.plans.list()).isEmpty();
     }
 
@@ -378,7 +388,9 @@ class RestoreRoutesTest {
             }
         });
         assertThat(post(backupRequest("b1", "\"restore_mode\":\"overwrite\"")))
-                .isEqualTo(problem(
-                        507, "The job cannot be recorded, since the node's state directory is full. That is the local directory in which the application lets it record jobs, and the node's log has its path. Free space on that disk, or enlarge it."));
+                .isEqualTo(
+                        problem(
+                                507,
+                                "The job cannot be recorded, since the node's state directory is full. That is the local directory in which the application lets it record jobs, and the node's log has its path. Free space on that disk, or enlarge it."));
     }
 }

@@ -254,8 +254,11 @@ class RetentionHistoryTest {
         assertThat(node.delete(path + "&writer=n1&older_than=yesterday"))
                 .isEqualTo(problem(400, "older_than: malformed (expected: a time such as 2026-01-31T00:00:00Z)"));
         assertThat(node.delete(path + "&writer=n1"))
-                .isEqualTo(problem(409, "Nothing is deleted, since 'n1' is the writer name of this node's own backups."
-                + " Check the parameter writer. Add own=true only if this node's backups are to be deleted for good."));
+                .isEqualTo(
+                        problem(
+                                409,
+                                "Nothing is deleted, since 'n1' is the writer name of this node's own backups."
+                                        + " Check the parameter writer. Add own=true only if this node's backups are to be deleted for good."));
         assertThat(ids()).containsExactly("b1");
         assertThat(deleteSelected(node, "&writer=n1&own=true&last=true")).containsExactly("b1");
         assertThat(ids()).isEmpty();

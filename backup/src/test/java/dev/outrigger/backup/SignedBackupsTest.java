@@ -92,12 +92,11 @@ class SignedBackupsTest {
         node.backUp("b1");
         start(builder -> builder.signingKey(key(1)));
         assertThat(node.post("/restore", backupRequest("b1", OVERWRITE)))
-                .isEqualTo(
-                        problem(
-                                422,
-                                "This node has a signing key, but backup b1 is not signed. It is older than the key, or somebody has changed it."
-                                        + " Only if you are sure that it is older, set backup-accept-unsigned (or the application's code: acceptUnsigned), and restart."
-                                        + " The node then accepts forged backups too."));
+                .isEqualTo(problem(
+                        422,
+                        "This node has a signing key, but backup b1 is not signed. It is older than the key, or somebody has changed it."
+                                + " Only if you are sure that it is older, set backup-accept-unsigned (or the application's code: acceptUnsigned), and restart."
+                                + " The node then accepts forged backups too."));
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"corrupt\"");
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION)).startsWith("422 ");
 

@@ -41,9 +41,8 @@ class WithoutAwsSdkTest {
     @Test
     void recipientsNameTheMissingLibrary() throws Exception {
         assertThat(backUpInSuchAHost("file://" + Files.createDirectory(directory.resolve("encrypted"))))
-                .isEqualTo(
-                        "The class path lacks com.exceptionfactory.jagged:jagged-x25519, for encrypted"
-                                + " backups. Add version 1.0.0 or newer to the application.");
+                .isEqualTo("The class path lacks com.exceptionfactory.jagged:jagged-x25519, for encrypted"
+                        + " backups. Add version 1.0.0 or newer to the application.");
     }
 
     private String backUpInSuchAHost(String location) throws Exception {

@@ -44,7 +44,6 @@ public final class JmxCheck implements HealthCheck {
 
     private static final int MAX_LISTED_ATTRIBUTES = 30;
 
-
     /** No other result has an action. Callers add their own, and the agent recognizes a refusal by it. */
     private static final String WHEN_REFUSED =
             "Let callers without a user read the MBeans of this check, since a check does not log in.";
@@ -167,8 +166,8 @@ public final class JmxCheck implements HealthCheck {
         }
         if (skipped == beans.size()) {
             return HealthResult.unhealthy(Sentences.join(
-                            "No MBean that matches " + patternsAsText() + " has the attribute " + attribute,
-                            listAttributes(server, beans.iterator().next(), attribute)));
+                    "No MBean that matches " + patternsAsText() + " has the attribute " + attribute,
+                    listAttributes(server, beans.iterator().next(), attribute)));
         } else if (faults.isEmpty()) {
             return HealthResult.healthy();
         }

@@ -92,7 +92,8 @@ public final class Query {
                 return OptionalInt.of((int) number);
             }
         }
-        throw Problem.badRequest("The query parameter " + name + " must be a whole number from " + min + " to " + max + ".")
+        throw Problem.badRequest(
+                        "The query parameter " + name + " must be a whole number from " + min + " to " + max + ".")
                 .asException();
     }
 }

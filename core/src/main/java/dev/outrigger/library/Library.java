@@ -108,9 +108,11 @@ public record Library(String name, Optional<String> found, String needed) {
     /** Returns what to throw for a class or method that is missing: the error alone does not say which library lacks it. */
     public static UnsupportedLibraryException missing(LinkageError error, List<Library> libraries) {
         String all = libraries.stream().map(Library::toString).collect(Collectors.joining("; "));
-        return new UnsupportedLibraryException("A library is missing, or its version does not fit: Java cannot link " + error.getMessage()
-                + ". Check the dependencies of the application, and that all parts of a library have"
-                + " one version. Found: " + all + ".", error);
+        return new UnsupportedLibraryException(
+                "A library is missing, or its version does not fit: Java cannot link " + error.getMessage()
+                        + ". Check the dependencies of the application, and that all parts of a library have"
+                        + " one version. Found: " + all + ".",
+                error);
     }
 
     boolean isTooOld() {

@@ -135,7 +135,9 @@ final class FailureLine {
         // The text of many errors of files is only the path. Their type says what is wrong.
         boolean onlyPath = named instanceof FileSystemException system && system.getReason() == null;
         boolean lacksCause = text.isEmpty()
-                || (onlyPath && (IoCause.of(named) == IoCause.UNKNOWN || !line.contains(IoCause.of(named).clause())));
+                || (onlyPath
+                        && (IoCause.of(named) == IoCause.UNKNOWN
+                                || !line.contains(IoCause.of(named).clause())));
         return lacksCause ? " [" + type + "]" : "";
     }
 

@@ -54,9 +54,11 @@ final class LogThread extends Thread {
     }
 
     void write(String name, Level level, String format, @Nullable Object... arguments) {
-        if (level != Level.DEBUG && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable cause) {
-            Optional<String> line =
-                    FailureLine.of(MessageFormatter.arrayFormat(format, arguments).getMessage(), cause);
+        if (level != Level.DEBUG
+                && arguments.length > 0
+                && arguments[arguments.length - 1] instanceof Throwable cause) {
+            Optional<String> line = FailureLine.of(
+                    MessageFormatter.arrayFormat(format, arguments).getMessage(), cause);
             if (line.isPresent()) {
                 send(name, level, "{}", line.get());
                 sendStack(name, cause);

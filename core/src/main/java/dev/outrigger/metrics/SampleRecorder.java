@@ -214,7 +214,7 @@ final class SampleRecorder implements SampleWriter {
     }
 
     private static IllegalStateException tooMany() {
-        return new IllegalStateException(
-                "The metric has more than " + MAX_SAMPLES + " samples, and the others are left out. Give it fewer series.");
+        return new IllegalStateException("The metric has more than " + MAX_SAMPLES
+                + " samples, and the others are left out. Give it fewer series.");
     }
 }

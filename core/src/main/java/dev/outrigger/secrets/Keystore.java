@@ -167,7 +167,9 @@ public final class Keystore implements SecretStore, AutoCloseable {
     private void save(KeystoreContent next) {
         if (next.bytes().length > KeystoreFile.MAX_BYTES) {
             throw new SecretStoreException(
-                    Reason.FULL, file.path(), "would grow beyond " + KeystoreFile.MAX_BYTES + " bytes. Delete secrets that are no longer used.");
+                    Reason.FULL,
+                    file.path(),
+                    "would grow beyond " + KeystoreFile.MAX_BYTES + " bytes. Delete secrets that are no longer used.");
         }
         file.replace(next.bytes());
         content = next;

@@ -61,7 +61,10 @@ record KeystoreContent(KeystoreKey key, NavigableMap<SecretKey, StoredSecret> se
         }
         byte[] document = key.decrypt(bytes)
                 .orElseThrow(() -> new SecretStoreException(
-                        Reason.WRONG_PASSWORD, file, "does not open with this password" + password.whereFrom() + ". Give the password with which the keystore was created. If"
+                        Reason.WRONG_PASSWORD,
+                        file,
+                        "does not open with this password" + password.whereFrom()
+                                + ". Give the password with which the keystore was created. If"
                                 + " that is the one, the keystore is damaged: restore it from a copy."));
         try {
             NavigableMap<SecretKey, StoredSecret> secrets = new TreeMap<>();

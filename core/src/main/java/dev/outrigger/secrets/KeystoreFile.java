@@ -50,11 +50,15 @@ final class KeystoreFile {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new SecretStoreException(Reason.UNREADABLE, path, "is larger than " + MAX_BYTES + " bytes. Check that it is the right file.");
+                throw new SecretStoreException(
+                        Reason.UNREADABLE,
+                        path,
+                        "is larger than " + MAX_BYTES + " bytes. Check that it is the right file.");
             }
             return bytes;
         } catch (IOException e) {
-            throw new SecretStoreException(Reason.UNREADABLE, IoCause.of(e).explain("Cannot read the keystore " + path), e);
+            throw new SecretStoreException(
+                    Reason.UNREADABLE, IoCause.of(e).explain("Cannot read the keystore " + path), e);
         }
     }
 
@@ -88,7 +92,8 @@ final class KeystoreFile {
             }
             LockSupport.parkNanos(LOCK_RETRY_DELAY.toNanos());
         } while (System.nanoTime() - deadline < 0);
-        throw new SecretStoreException(Reason.BUSY, path, "is locked by another process that changes it. Try again in a few seconds.");
+        throw new SecretStoreException(
+                Reason.BUSY, path, "is locked by another process that changes it. Try again in a few seconds.");
     }
 
     /**
@@ -116,6 +121,7 @@ final class KeystoreFile {
     }
 
     private SecretStoreException notWritten(IOException e) {
-        return new SecretStoreException(Reason.NOT_WRITTEN, IoCause.of(e).explain("Cannot write the keystore " + path), e);
+        return new SecretStoreException(
+                Reason.NOT_WRITTEN, IoCause.of(e).explain("Cannot write the keystore " + path), e);
     }
 }

@@ -77,8 +77,11 @@ final class KeystoreKey {
      */
     static KeystoreKey ofFile(Path file, byte[] bytes, KeystorePassword password) {
         if (bytes.length < MIN_BYTES || !Arrays.equals(MAGIC, Arrays.copyOf(bytes, MAGIC.length))) {
-            throw new SecretStoreException(Reason.DAMAGED, file, "is damaged, is no keystore of Outrigger, or comes from a newer version. Check the"
-                    + " path and the version, or restore the file from a copy.");
+            throw new SecretStoreException(
+                    Reason.DAMAGED,
+                    file,
+                    "is damaged, is no keystore of Outrigger, or comes from a newer version. Check the"
+                            + " path and the version, or restore the file from a copy.");
         }
         int iterations = iterations(bytes);
         if (iterations < MIN_ITERATIONS || iterations > MAX_ITERATIONS) {

@@ -119,7 +119,9 @@ public final class KeystorePassword {
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {
-                throw unusable("file " + file, "is larger than " + MAX_FILE_BYTES + " bytes. Check that it is the right file.");
+                throw unusable(
+                        "file " + file,
+                        "is larger than " + MAX_FILE_BYTES + " bytes. Check that it is the right file.");
             }
             return decode(file, bytes);
         } catch (IOException e) {

@@ -62,7 +62,8 @@ final class SettingNames {
         if (isOfHost(key)) {
             return "Did you mean " + spelled(key) + "?";
         }
-        List<String> known = keys.stream().map(other -> filledIn(other, key)).distinct().toList();
+        List<String> known =
+                keys.stream().map(other -> filledIn(other, key)).distinct().toList();
         Optional<String> meant = known.stream()
                 .filter(other -> !other.contains("*") && isTypingError(key, other))
                 .min(Comparator.comparingInt(other -> EditDistance.between(key, other)));

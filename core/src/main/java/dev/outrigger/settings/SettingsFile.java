@@ -61,7 +61,12 @@ final class SettingsFile {
                 Value value = new Value(place, name, parsed.getProperty(name));
                 Entry before = entries.put(name, new Entry(number, source, value));
                 if (before != null) {
-                    LOG.warn("{}: {} is in lines {} and {}. The last one counts. Remove the other.", file, name, before.line, number);
+                    LOG.warn(
+                            "{}: {} is in lines {} and {}. The last one counts. Remove the other.",
+                            file,
+                            name,
+                            before.line,
+                            number);
                 }
             }
         }
@@ -96,7 +101,8 @@ final class SettingsFile {
         try {
             properties.load(new StringReader(escaped + "\n\n")); // The empty line ends a continuation.
         } catch (IOException | IllegalArgumentException e) {
-            throw new UnusableFileException(place + "The escape \\u lacks its four hexadecimal digits." + BACKSLASH_REMEDY, e);
+            throw new UnusableFileException(
+                    place + "The escape \\u lacks its four hexadecimal digits." + BACKSLASH_REMEDY, e);
         }
         return properties;
     }
@@ -114,12 +120,12 @@ final class SettingsFile {
                 && ((commented && !quoted) || HASH_OUTSIDE_QUOTES.matcher(text).find())) {
             throw new UnusableFileException(place
                     + "The # may begin a comment or belong to the path. Put the value in quotes, or remove"
-                            + " the comment.");
+                    + " the comment.");
         }
         if (!text.equals(value) && HASH_BEFORE_LAST_LINE.matcher(entry.source).find()) {
             throw new UnusableFileException(place
                     + "A comment in a continued line would hide the lines after it. Move the comment above"
-                            + " the setting.");
+                    + " the setting.");
         }
         TypedText.fault(name + text).ifPresent(fault -> {
             throw new UnusableFileException(place + "The line has " + fault);

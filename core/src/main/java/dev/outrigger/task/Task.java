@@ -58,7 +58,8 @@ public record Task(
                 || attempts < 0
                 || waits < 0
                 || fencingToken < 0) {
-            throw new IllegalArgumentException("task " + id + ": its lease or its time of ending does not fit its state, or a number is out of range");
+            throw new IllegalArgumentException("task " + id
+                    + ": its lease or its time of ending does not fit its state, or a number is out of range");
         }
     }
 

@@ -44,7 +44,8 @@ public final class Excerpt {
         if (maxChars <= MIN_PART_CHARS) {
             return cut(text, maxChars);
         }
-        List<String> words = List.of(cut(text, Math.max(maxChars, MAX_EXAMINED_CHARS)).split(" ", -1));
+        List<String> words =
+                List.of(cut(text, Math.max(maxChars, MAX_EXAMINED_CHARS)).split(" ", -1));
         words = shortenNames(shortenLists(words, maxChars), maxChars);
         return cut(String.join(" ", shortenSentences(dropMiddle(sentences(words), maxChars), maxChars)), maxChars);
     }

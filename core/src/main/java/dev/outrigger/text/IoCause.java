@@ -34,8 +34,13 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * full disk.
  */
 public enum IoCause {
-    DISK_FULL("the disk is full", "Free space on that disk, or enlarge it.", "No space left on device", textOfFullDisk()),
-    QUOTA("the disk quota is used up", "Free space on that disk, or raise the quota.", "quota exceeded", "Quota exceeded"),
+    DISK_FULL(
+            "the disk is full", "Free space on that disk, or enlarge it.", "No space left on device", textOfFullDisk()),
+    QUOTA(
+            "the disk quota is used up",
+            "Free space on that disk, or raise the quota.",
+            "quota exceeded",
+            "Quota exceeded"),
     DENIED(
             "permission is denied",
             "Check the owner and the permissions, which must give access to the user of this process.",

@@ -53,7 +53,8 @@ class JmxCheckTest {
         register("db:type=State", () -> "JOINING");
 
         assertThat(check.is("Value", "NORMAL", "LEAVING").check())
-                .isEqualTo(HealthResult.unhealthy("Value of db:type=State is 'JOINING', but must be NORMAL or LEAVING."));
+                .isEqualTo(
+                        HealthResult.unhealthy("Value of db:type=State is 'JOINING', but must be NORMAL or LEAVING."));
     }
 
     @Test
@@ -69,9 +70,7 @@ class JmxCheckTest {
 
         HealthResult result = JmxCheck.of(guarded, "db:*").is("Value", 1).check();
 
-        assertThat(result.message())
-                .hasValue(
-                        "The MBean server refuses to read Value of db:type=State.");
+        assertThat(result.message()).hasValue("The MBean server refuses to read Value of db:type=State.");
         assertThat(result.action().orElseThrow()).startsWith("Let callers without a user read");
     }
 

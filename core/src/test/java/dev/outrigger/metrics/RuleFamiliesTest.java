@@ -133,8 +133,9 @@ class RuleFamiliesTest {
         assertThat(log.lines())
                 .singleElement()
                 .asString()
-                .isEqualTo("WARN jmx f.yml:1: Some samples are left out of the scrape. The sample of m<type=M><>A is lost."
-                        + " A counter is negative. Give the rule the type GAUGE. source=jmx subject=f.yml:1");
+                .isEqualTo(
+                        "WARN jmx f.yml:1: Some samples are left out of the scrape. The sample of m<type=M><>A is lost."
+                                + " A counter is negative. Give the rule the type GAUGE. source=jmx subject=f.yml:1");
     }
 
     @Test
@@ -162,7 +163,10 @@ class RuleFamiliesTest {
         beans.add("m:type=M", "SomeCount", 1, "some_count", 2);
         beans.serve(rules(JmxRule.builder().attrNameSnakeCase(true)));
         assertThat(beans.samples()).containsExactly("m_M_some_count{_objectname=\"m<type=M><>some_count\"} 1");
-        assertThat(log.lines()).singleElement().asString().contains("jmx f.yml:1: ", "Two values have the same series.");
+        assertThat(log.lines())
+                .singleElement()
+                .asString()
+                .contains("jmx f.yml:1: ", "Two values have the same series.");
     }
 
     @Test

@@ -72,7 +72,8 @@ class KeystorePasswordTest {
         open(KeystorePassword.of("secret".toCharArray()));
         Path file = Files.writeString(directory.resolve("password"), "\ufeffother");
 
-        assertThatThrownBy(() -> open(KeystorePassword.fromFile(file))).hasMessageContaining("does not open with this password (from the file " + file + ").");
+        assertThatThrownBy(() -> open(KeystorePassword.fromFile(file)))
+                .hasMessageContaining("does not open with this password (from the file " + file + ").");
     }
 
     private void open(KeystorePassword password) {

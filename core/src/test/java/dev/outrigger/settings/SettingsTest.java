@@ -54,7 +54,7 @@ class SettingsTest {
             delimiter = '|',
             value = {
                 "backup-keep-hourly | backup-keep-last, backup-keep-for, backup-keep-daily,"
-            + " backup-keep-weekly,"
+                        + " backup-keep-weekly,"
                         + " backup-keep-monthly, backup-keep-yearly",
                 "drain-delay        | drain-seconds",
                 "allow              | allowed-addresses, allow-unconditional-store",

@@ -68,7 +68,8 @@ class TypedSettingsTest {
 
         Files.writeString(file(), "port=1\n", UTF_16LE);
         assertThatThrownBy(() -> Settings.fromFile(file()))
-                .hasMessageStartingWith(file() + ", line 1: The line has zero bytes, as in UTF-16 without a byte order mark");
+                .hasMessageStartingWith(
+                        file() + ", line 1: The line has zero bytes, as in UTF-16 without a byte order mark");
     }
 
     @Test
@@ -77,7 +78,8 @@ class TypedSettingsTest {
 
         assertThat(settings.value(Setting.ALLOWED_ADDRESSES)).contains("10.0.0.0/8");
         assertThat(log.lines())
-                .containsExactly("WARN " + file() + ": allowed-addresses is in lines 1 and 2. The last one counts. Remove the other.");
+                .containsExactly("WARN " + file()
+                        + ": allowed-addresses is in lines 1 and 2. The last one counts. Remove the other.");
     }
 
     @ParameterizedTest
@@ -219,8 +221,7 @@ class TypedSettingsTest {
     @CsvSource({"PORT, port", "OUTRIGGER_PORT, port", "outrigger.port, port", "OUTRIGGER_KEY_FILE, key-file"})
     void theSuggestionIgnoresCaseAndPrefix(String name, String similar) {
         assertThatThrownBy(() -> read(name + "=1"))
-                .hasMessage(
-                        file() + ", line 1: The setting '" + name + "' is unknown. Did you mean " + similar + "?");
+                .hasMessage(file() + ", line 1: The setting '" + name + "' is unknown. Did you mean " + similar + "?");
     }
 
     @ParameterizedTest

@@ -29,11 +29,13 @@ class IoCauseTest {
         Path loop = Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
 
         assertThat(causeOf(() -> Files.readString(directory.resolve("none")))).isEqualTo(IoCause.MISSING);
-        assertThat(causeOf(() -> new FileInputStream(directory + "/none").close())).isEqualTo(IoCause.MISSING);
+        assertThat(causeOf(() -> new FileInputStream(directory + "/none").close()))
+                .isEqualTo(IoCause.MISSING);
         assertThat(causeOf(() -> Files.readString(directory))).isEqualTo(IoCause.IS_DIRECTORY);
         assertThat(causeOf(() -> Files.readString(file.resolve("below")))).isEqualTo(IoCause.NOT_DIRECTORY);
         assertThat(causeOf(() -> Files.readString(loop))).isEqualTo(IoCause.LINK_LOOP);
-        assertThat(causeOf(() -> Files.createFile(directory.resolve("x".repeat(300))))).isEqualTo(IoCause.NAME_TOO_LONG);
+        assertThat(causeOf(() -> Files.createFile(directory.resolve("x".repeat(300)))))
+                .isEqualTo(IoCause.NAME_TOO_LONG);
         assertThat(causeOf(() -> Files.writeString(Path.of("/dev/full"), "x"))).isEqualTo(IoCause.DISK_FULL);
     }
 

@@ -74,7 +74,8 @@ final class AccessConfig {
      */
     void validate(RouteTable table, List<Listener> listeners) {
         if (protectProbes && authenticator.isEmpty()) {
-            LOG.warn("protectProbes() has no effect without auth(): everybody can read the probes. Set token-file or auth(...).");
+            LOG.warn(
+                    "protectProbes() has no effect without auth(): everybody can read the probes. Set token-file or auth(...).");
         }
         Set<String> paths = new HashSet<>();
         boolean writable = false;
@@ -141,8 +142,9 @@ final class AccessConfig {
                 && settings.get().trustsClients()
                 && !settings.get().isCertificateRequired()
                 && authenticator.isEmpty()) {
-            throw new IllegalArgumentException("Nothing uses the client certificates that trustClients(...) accepts. Add auth(...)"
-                    + " with CertificateAuth, or requireClientCertificate().");
+            throw new IllegalArgumentException(
+                    "Nothing uses the client certificates that trustClients(...) accepts. Add auth(...)"
+                            + " with CertificateAuth, or requireClientCertificate().");
         }
         return settings.isPresent()
                 ? Optional.of(NettyThread.call(() -> settings.get().open(clock)))

@@ -236,7 +236,8 @@ final class SidecarConfig {
     void validate() {
         for (OptionalRoute route : enabledRoutes) {
             if (route.needsCluster() && cluster.isEmpty()) {
-                throw new IllegalArgumentException("The route " + route + " needs a cluster. Call cluster(...), or do not enable the route.");
+                throw new IllegalArgumentException(
+                        "The route " + route + " needs a cluster. Call cluster(...), or do not enable the route.");
             }
         }
     }

@@ -98,7 +98,8 @@ final class AddressFilterTest {
             assertThat(answer(server, OUTSIDE, request))
                     .startsWith("HTTP/1.1 403 Forbidden\r\n")
                     .contains("\r\nConnection: close\r\n")
-                    .contains("{\"error\":\"This address may not call this server. Call from an allowed address, or have this one added to the allowlist.\",\"status\":403,\"request_id\":\"");
+                    .contains(
+                            "{\"error\":\"This address may not call this server. Call from an allowed address, or have this one added to the allowlist.\",\"status\":403,\"request_id\":\"");
         }
     }
 

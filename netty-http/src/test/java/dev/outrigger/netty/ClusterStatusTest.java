@@ -266,7 +266,11 @@ final class ClusterStatusTest {
         cluster.start("n3", cluster.builder("n3", 0).peerCredentials(wrong), "http");
         cluster.start("n2", withFullDisk("n2").auth(BearerAuth.of("peer", "s3cret", Permission.READ)), "http");
         awaitStatus("n1", message("degraded", "n2: Not well: disk"));
-        awaitStatus("n3", message("unknown", "n2: its health is unknown, because it does not accept this node's credentials (401)"));
+        awaitStatus(
+                "n3",
+                message(
+                        "unknown",
+                        "n2: its health is unknown, because it does not accept this node's credentials (401)"));
     }
 
     @Test

@@ -110,7 +110,8 @@ final class ClusterTest {
             HttpResponse<String> untyped = SidecarClient.get(sidecar, "/cluster/shards", "X-Request-Id", "r1");
             assertThat(untyped.statusCode()).isEqualTo(400);
             assertThat(untyped.body())
-                    .isEqualTo("{\"error\":\"The query parameter type is missing. Add ?type= with a type of shards.\",\"status\":400,\"request_id\":\"r1\"}");
+                    .isEqualTo(
+                            "{\"error\":\"The query parameter type is missing. Add ?type= with a type of shards.\",\"status\":400,\"request_id\":\"r1\"}");
         }
     }
 
@@ -169,7 +170,8 @@ final class ClusterTest {
             await().until(() -> status(sidecar).contains("\"lifecycle\":\"leave_failed\""));
             assertThat(status(sidecar)).contains("{\"reason\":\"leave_failed\",");
             assertThat(SidecarClient.get(sidecar, "/?verbose").body())
-                    .contains("Check that the other members are running, and read the host's error in the outrigger.cluster log. Then send POST /cluster/leave again.");
+                    .contains(
+                            "Check that the other members are running, and read the host's error in the outrigger.cluster log. Then send POST /cluster/leave again.");
             assertThat(status(sidecar)).doesNotContain(FakeCluster.FAILURE);
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
             cluster.fail(false);
@@ -301,7 +303,9 @@ final class ClusterTest {
     void aNodeIsReadyWhileItIsUp() {
         cluster.self(MemberStatus.JOINING);
         try (OpsSidecar sidecar = builder().start()) {
-            await().until(() -> SidecarClient.get(sidecar, "/ready").body().contains("The cluster reports this member as joining."));
+            await().until(() -> SidecarClient.get(sidecar, "/ready")
+                    .body()
+                    .contains("The cluster reports this member as joining."));
             assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
             cluster.self(MemberStatus.UP);
             await().until(() -> SidecarClient.statusCode(sidecar, "/ready") == 200);

@@ -34,9 +34,8 @@ final class EndedEventLoopTest {
         shutDown();
         assertThatThrownBy(() -> builder().start())
                 .isInstanceOf(SidecarStartException.class)
-                .hasMessage(
-                        "The host's NioEventLoopGroup is shut down. Give the sidecar event loops that run"
-                                + " until it is closed.");
+                .hasMessage("The host's NioEventLoopGroup is shut down. Give the sidecar event loops that run"
+                        + " until it is closed.");
     }
 
     @Test

@@ -44,7 +44,8 @@ final class OneMemberAtATimeTest {
                         BuiltInReason.MEMBERS_NOT_READY.meaning(), BuiltInReason.MEMBERS_NOT_READY.action()));
         HttpResponse<String> leave = SidecarClient.send(n1, "POST", "/cluster/leave");
         assertThat(leave.statusCode()).isEqualTo(409);
-        assertThat(leave.body()).contains("\"This node cannot leave safely now: members_not_ready. Other members are not ready");
+        assertThat(leave.body())
+                .contains("\"This node cannot leave safely now: members_not_ready. Other members are not ready");
 
         recovery.open();
         awaitAnswer(n1, "n1", true);

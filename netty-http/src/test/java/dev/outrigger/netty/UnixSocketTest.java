@@ -142,9 +142,8 @@ final class UnixSocketTest {
         try (OpsSidecar first = start()) {
             assertThatThrownBy(this::start)
                     .isInstanceOf(SidecarStartException.class)
-                    .hasMessage(
-                            "The sidecar cannot listen on " + socket
-                                    + ": another process listens on it. Stop that process, or choose another path.");
+                    .hasMessage("The sidecar cannot listen on " + socket
+                            + ": another process listens on it. Stop that process, or choose another path.");
             assertThat(first.isReady()).isTrue();
             assertThat(get("/livez")).startsWith("HTTP/1.1 200 OK");
             assertThat(files()).containsExactly("ops.sock");

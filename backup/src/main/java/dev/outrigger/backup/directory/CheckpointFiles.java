@@ -136,9 +136,8 @@ final class CheckpointFiles {
     }
 
     private static TableException nothing(String written) {
-        return new TableException(
-                "The application's checkpoint action has written " + written
-                        + ". Its developer must make it create the directory that it gets, and write the files of"
+        return new TableException("The application's checkpoint action has written " + written
+                + ". Its developer must make it create the directory that it gets, and write the files of"
                 + " the table into it before it returns.");
     }
 
@@ -193,9 +192,12 @@ final class CheckpointFiles {
             IoCause cause = IoCause.of(failure);
             boolean isOfAction = cause == IoCause.DENIED || cause == IoCause.MISSING;
             return new TableException(
-                    "Cannot read the file " + quoted(name.isEmpty() ? "." : name) + " of the checkpoint: " + cause.clause() + ". "
-                            + (isOfAction ? "The application's developer must make the checkpoint action leave a complete copy that"
-                + " the process may read." : cause.remedy()),
+                    "Cannot read the file " + quoted(name.isEmpty() ? "." : name) + " of the checkpoint: "
+                            + cause.clause() + ". "
+                            + (isOfAction
+                                    ? "The application's developer must make the checkpoint action leave a complete copy that"
+                                            + " the process may read."
+                                    : cause.remedy()),
                     failure);
         }
     }

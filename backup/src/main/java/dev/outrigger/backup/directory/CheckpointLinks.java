@@ -70,7 +70,7 @@ final class CheckpointLinks {
                 throw new TableException("The checkpoint has a hard link to " + quoted(file.name())
                         + ", which changedInPlace() names, and this system does not tell whether that file is locked."
                         + " The application's developer must let the checkpoint copy the file, or leave it out with"
-                + " excluded() if backups do not need it.");
+                        + " excluded() if backups do not need it.");
             }
             try {
                 secure(file, open.of(file.identity()));

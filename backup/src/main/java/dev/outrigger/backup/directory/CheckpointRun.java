@@ -205,8 +205,9 @@ final class CheckpointRun {
         for (worker.join(pollMillis); worker.isAlive(); worker.join(pollMillis)) {
             CurrentJob.throwIfStopped();
             if (isStopped) {
-                throw new TableException("The application has closed its DirectoryTables during the checkpoint, as it does when it"
-                + " shuts down. Request the backup again when the node is back.");
+                throw new TableException(
+                        "The application has closed its DirectoryTables during the checkpoint, as it does when it"
+                                + " shuts down. Request the backup again when the node is back.");
             }
             space.requireReserve(directory);
             long now = settings.nanoTime.getAsLong();
@@ -232,8 +233,9 @@ final class CheckpointRun {
             case FILES -> "The files of the checkpoint could not be read";
             case FINGERPRINT -> "The fingerprint of the checkpoint has not returned";
         };
-        return new TableException(what + " within " + settings.checkpointTimeout.toSeconds()
-                + " s. If it hangs, restart the node. If it needs more time, the application's developer can raise checkpointTimeout().");
+        return new TableException(
+                what + " within " + settings.checkpointTimeout.toSeconds()
+                        + " s. If it hangs, restart the node. If it needs more time, the application's developer can raise checkpointTimeout().");
     }
 
     private void clean(Thread worker, CheckpointDirectory directory) {

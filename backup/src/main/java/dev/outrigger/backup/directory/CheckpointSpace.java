@@ -27,7 +27,8 @@ final class CheckpointSpace {
         long expected = (long) (lastNeededBytes * share);
         if (expected > allowed) {
             throw new TableException("The checkpoint was not begun. Judging by the last one, it needs at least "
-                    + expected + " bytes, and the volume of the data directory has " + allowed + " beside the " + copier.reserveBytes()
+                    + expected + " bytes, and the volume of the data directory has " + allowed + " beside the "
+                    + copier.reserveBytes()
                     + " that stay free for the application. Free some space, or enlarge the volume.");
         }
         begin = new Begin(copier, copier.usableBytes(), tableBytes);
@@ -38,9 +39,10 @@ final class CheckpointSpace {
         FileCopier copier = begun().copier();
         if (copier.allowedBytes() == 0) {
             measure(directory);
-            throw new TableException("The checkpoint was given up, because the volume of the data directory had no more than the "
-                    + copier.reserveBytes()
-                    + " bytes left that stay free for the application. Free some space, or enlarge the volume.");
+            throw new TableException(
+                    "The checkpoint was given up, because the volume of the data directory had no more than the "
+                            + copier.reserveBytes()
+                            + " bytes left that stay free for the application. Free some space, or enlarge the volume.");
         }
     }
 

@@ -72,14 +72,18 @@ final class Checkpoints {
         await(() -> !restoring.contains(name)
                 && runOf(name).filter(run -> !run.hangs()).isEmpty());
         if (isStopped) {
-            throw new TableException("The application has closed its DirectoryTables, as it does when it shuts down, so no"
-                + " checkpoint is begun. Restart the node, and request the backup again.");
+            throw new TableException(
+                    "The application has closed its DirectoryTables, as it does when it shuts down, so no"
+                            + " checkpoint is begun. Restart the node, and request the backup again.");
         }
         if (runOf(name).isPresent()) {
-            throw new TableException("The application is still writing the checkpoint of an earlier backup of table " + name + ", so no other one is begun. Request the backup again later. If the checkpoint hangs, restart the node.");
+            throw new TableException(
+                    "The application is still writing the checkpoint of an earlier backup of table " + name
+                            + ", so no other one is begun. Request the backup again later. If the checkpoint hangs, restart the node.");
         }
         if (restoring.contains(name)) {
-            throw new TableException("A restore is replacing table " + name + ". Back it up again when the restore has ended.");
+            throw new TableException(
+                    "A restore is replacing table " + name + ". Back it up again when the restore has ended.");
         }
         CheckpointSpace space = spaces.computeIfAbsent(name, first -> new CheckpointSpace());
         CheckpointRun run = new CheckpointRun(settings, table, temporary, space);
@@ -105,7 +109,7 @@ final class Checkpoints {
         if (isRejected.test(table.name)) {
             throw new TableException(
                     "Table " + table.name + " still has the files of a restore that has failed, so it is not backed up."
-                + " Repair the cause that the node's log names for that restore, and restore the table again.");
+                            + " Repair the cause that the node's log names for that restore, and restore the table again.");
         }
     }
 

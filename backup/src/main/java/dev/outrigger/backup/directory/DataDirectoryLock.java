@@ -95,16 +95,17 @@ final class DataDirectoryLock implements Closeable {
                             e) { // Some network file systems have no locks, and a full disk has no space for the file.
                 LOG.warn(
                         "Cannot lock the data directory {}: {}."
-                + " This process goes on without the lock, so make sure that no other node or backup tool"
-                + " uses the directory.",
+                                + " This process goes on without the lock, so make sure that no other node or backup tool"
+                                + " uses the directory.",
                         shown,
                         IoCause.of(e).clause(),
                         e);
                 return Optional.empty();
             }
         }
-        throw new IOException("Another process uses the data directory " + shown + ": a node, or the backup tool during a restore."
-                + " Stop that process or wait until it has ended, or give this node a directory of its own.");
+        throw new IOException(
+                "Another process uses the data directory " + shown + ": a node, or the backup tool during a restore."
+                        + " Stop that process or wait until it has ended, or give this node a directory of its own.");
     }
 
     /** Fails if another process has the lock. */

@@ -376,8 +376,9 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     public void commit(StagedTable staged) throws Exception {
         TableName table = staged.table();
         if (staged.shards().size() != 1 || staged.shards().get(0).description().id() != 0) {
-            throw new TableException("Table " + table + " was backed up by another kind of application: it has " + staged.shards().size() + " shards, and this node takes only a single one with the id 0."
-                + " Restore it on a node of that kind, or get its files with extract of the backup tool.");
+            throw new TableException("Table " + table + " was backed up by another kind of application: it has "
+                    + staged.shards().size() + " shards, and this node takes only a single one with the id 0."
+                    + " Restore it on a node of that kind, or get its files with extract of the backup tool.");
         }
         checkpoints.suspend(table);
         try {
@@ -467,7 +468,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             if (reopens) {
                 data.reopening.afterRestore(table, this::putBack, e);
             } else {
-                LOG.error("A restore of table {} has failed, and its files could not be taken away. Repair the cause, and restore the table again.", table, e);
+                LOG.error(
+                        "A restore of table {} has failed, and its files could not be taken away. Repair the cause, and restore the table again.",
+                        table,
+                        e);
             }
         } finally {
             if (interrupted) {
@@ -514,7 +518,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             // Not for ever, since the caller blocks all tables, and the holder may be an action that hangs.
             if (writeLock.isPresent()
                     && !writeLock.get().tryLock(Reopening.LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException("Another thread of the application holds the writeLock of table " + table + ", so the old table cannot be put back yet.");
+                throw new IOException("Another thread of the application holds the writeLock of table " + table
+                        + ", so the old table cannot be put back yet.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -184,9 +184,8 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      */
     public DirectoryTablesBuilder tables(Predicate<String> isTable) {
         if (isOneTable) {
-            throw new IllegalStateException(
-                    "A builder from oneTable() has only one table, so tables() cannot be set."
-                + " Use excluded() to leave out a part of the table.");
+            throw new IllegalStateException("A builder from oneTable() has only one table, so tables() cannot be set."
+                    + " Use excluded() to leave out a part of the table.");
         }
         this.tables = Optional.of(requireNonNull(isTable, "isTable"));
         return this;

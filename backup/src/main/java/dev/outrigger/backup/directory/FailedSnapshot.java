@@ -29,7 +29,9 @@ record FailedSnapshot(Throwable failure) implements TableSnapshot {
                 throw failure instanceof TableException e
                         ? e
                         : new TableException(
-                                TableException.explain("The table could not be closed, read or opened for its snapshot", failure), failure);
+                                TableException.explain(
+                                        "The table could not be closed, read or opened for its snapshot", failure),
+                                failure);
             }
         });
     }

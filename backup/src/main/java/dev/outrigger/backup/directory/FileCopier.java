@@ -51,8 +51,11 @@ final class FileCopier {
     }
 
     TableException noSpace(long bytes) {
-        return new TableException("The volume of the data directory has too little space for the snapshot: it must copy up to " + bytes + " bytes, and " + allowedBytes() + " are free beside a reserve of " + reserveBytes + ". Free space there, or enlarge the volume."
-                + " Files that only grow need no copy if the application names them with appendOnly().");
+        return new TableException(
+                "The volume of the data directory has too little space for the snapshot: it must copy up to " + bytes
+                        + " bytes, and " + allowedBytes() + " are free beside a reserve of " + reserveBytes
+                        + ". Free space there, or enlarge the volume."
+                        + " Files that only grow need no copy if the application names them with appendOnly().");
     }
 
     /** Returns how much space a copy needs. Stops reading when that is more than the limit. */

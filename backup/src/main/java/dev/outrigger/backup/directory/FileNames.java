@@ -10,8 +10,6 @@ import java.util.List;
 /** Names of files for one message: the first ones, and how many there are. Used by one thread. */
 final class FileNames {
 
-    
-
     private static final int MAX_SHOWN = 8;
 
     /** Java replaces bytes by it that are no character in the locale of the process. */

@@ -34,7 +34,9 @@ final class RemovedFiles extends TableVisitor {
             found.walk();
         } catch (IOException | RuntimeException e) {
             LOG.warn("The files of table {} that backups leave out cannot be listed", table, e);
-            return Optional.of(warning + ". Whether there is any is unknown, since the table cannot be listed. The node's log has the error.");
+            return Optional.of(
+                    warning
+                            + ". Whether there is any is unknown, since the table cannot be listed. The node's log has the error.");
         }
         return Stream.of(found.excludedNames, found.names)
                 .filter(some -> !some.isEmpty())

@@ -92,10 +92,11 @@ final class RenameRules {
         }
         for (Path written : List.of(directory, own)) {
             if (!Files.isWritable(written) && Files.exists(written)) {
-                return Optional.of(RestoreObstacle.of(
-                        table,
-                        "the process may not write to " + quoted(String.valueOf(written.getFileName())),
-                        "Let the user of the process write to that directory, and check that its volume is not mounted read-only"));
+                return Optional.of(
+                        RestoreObstacle.of(
+                                table,
+                                "the process may not write to " + quoted(String.valueOf(written.getFileName())),
+                                "Let the user of the process write to that directory, and check that its volume is not mounted read-only"));
             }
         }
         return isKeptByStickyBit(directory)

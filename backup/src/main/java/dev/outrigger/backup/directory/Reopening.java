@@ -123,7 +123,8 @@ final class Reopening implements ClosedTables {
     /** Returns the error for a job, if the table is closed. */
     synchronized Optional<String> reasonOf(TableName table) {
         return Optional.ofNullable(closed.get(table))
-                .map(found -> found.reason + ". The node keeps trying. Repair the cause, which the node's log has as an error.");
+                .map(found -> found.reason
+                        + ". The node keeps trying. Repair the cause, which the node's log has as an error.");
     }
 
     /** Returns the failure of a job so that it says whether the table is closed. An interrupt stays what it is. */
@@ -167,7 +168,9 @@ final class Reopening implements ClosedTables {
     /** Suspends the tries for a caller that cannot wait, and fails if one runs. */
     synchronized void suspendNow(TableName table) throws TableException {
         if (opening.contains(table)) {
-            throw new TableException(reasonOf(table).orElse("The application is still opening table " + table + ". Request the backup again when it is open."));
+            throw new TableException(reasonOf(table)
+                    .orElse("The application is still opening table " + table
+                            + ". Request the backup again when it is open."));
         }
         suspended.add(table);
     }

@@ -121,8 +121,11 @@ final class RestoreCloser {
             settings.closer.run(table);
             data.unclosed.requireNone(table);
         } catch (Exception | Error e) { // The old table must return in any case.
-            LOG.error("The application could not close table {} after a failed restore, and may still use the"
-                + " files of that restore. Restart the node.", table, e);
+            LOG.error(
+                    "The application could not close table {} after a failed restore, and may still use the"
+                            + " files of that restore. Restart the node.",
+                    table,
+                    e);
         }
     }
 

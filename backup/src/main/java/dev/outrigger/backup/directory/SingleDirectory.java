@@ -61,11 +61,13 @@ final class SingleDirectory extends DataDirectory {
         Path directory = resolve(settings.root);
         Path parent = directory.getParent();
         if (parent == null || (Files.exists(directory) && !Files.isDirectory(directory))) {
-            throw new IOException(
-                    "The data directory " + settings.root + " is " + (parent == null ? "the root of the file system" : "a file") + ". Give the path of a directory that has only the files of the engine.");
+            throw new IOException("The data directory " + settings.root + " is "
+                    + (parent == null ? "the root of the file system" : "a file")
+                    + ". Give the path of a directory that has only the files of the engine.");
         }
         if (Files.isSymbolicLink(settings.root) && !Files.exists(parent)) {
-            throw new IOException("The data directory " + settings.root + " is a link into " + parent + ", which is missing. Mount its volume, or correct the link.");
+            throw new IOException("The data directory " + settings.root + " is a link into " + parent
+                    + ", which is missing. Mount its volume, or correct the link.");
         }
         try {
             if (!createsParent && Files.notExists(parent)) {
@@ -75,7 +77,8 @@ final class SingleDirectory extends DataDirectory {
             return new SingleDirectory(settings, directory, chooseOwn(settings, parent, directory));
         } catch (FileSystemException e) {
             throw new IOException(
-                    "Cannot use the data directory " + settings.root + ": " + IoCause.of(e).clause() + " at " + e.getFile() + ". "
+                    "Cannot use the data directory " + settings.root + ": "
+                            + IoCause.of(e).clause() + " at " + e.getFile() + ". "
                             + (e instanceof AccessDeniedException || e instanceof FileAlreadyExistsException
                                     ? "That must be a directory that the user of this process owns and may write to."
                                     : IoCause.of(e).remedy()),
@@ -143,7 +146,8 @@ final class SingleDirectory extends DataDirectory {
     public void reserve(String content, Path other) {
         if (containsByName(other)) {
             throw new IllegalArgumentException(
-                    "The data directory " + settings.root + " holds " + content + " in " + other + ", which a restore would replace. Choose a state directory and backup locations outside it.");
+                    "The data directory " + settings.root + " holds " + content + " in " + other
+                            + ", which a restore would replace. Choose a state directory and backup locations outside it.");
         }
         reserved.put(other.toAbsolutePath(), content);
     }
@@ -267,7 +271,9 @@ final class SingleDirectory extends DataDirectory {
 
     @Override
     public List<String> warnings() throws IOException {
-        return exists(TABLE) ? List.of() : List.of("The directory of table " + TABLE + " is empty or missing, so there is nothing to back up."
-                + " If it should have data, check that its volume is mounted.");
+        return exists(TABLE)
+                ? List.of()
+                : List.of("The directory of table " + TABLE + " is empty or missing, so there is nothing to back up."
+                        + " If it should have data, check that its volume is mounted.");
     }
 }

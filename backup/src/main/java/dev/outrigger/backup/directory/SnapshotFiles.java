@@ -120,8 +120,8 @@ final class SnapshotFiles extends TableVisitor {
             throw new TableInUseException(
                     name,
                     "is still locked after the application has closed its table, and to read it would drop the"
-                + " lock. The application's developer must make the close action shut the engine down, or"
-                + " leave the file out with excluded() if the engine does not use it.");
+                            + " lock. The application's developer must make the close action shut the engine down, or"
+                            + " leave the file out with excluded() if the engine does not use it.");
         }
         boolean isOverwritten = isInPlace || (!isDeclared && (use.writes() || use.maps()));
         LiveFile file = LiveFile.of(name, attributes, !isOverwritten && (isDeclared || use.appends()));
@@ -143,19 +143,20 @@ final class SnapshotFiles extends TableVisitor {
             throw new TableInUseException(
                     name,
                     "is locked. If it holds no data, the application can leave it out with excluded();"
-                + " otherwise the table has to be closed.");
+                            + " otherwise the table has to be closed.");
         }
         if (use.writes() && !isDeclared) {
             throw new TableInUseException(
                     name,
                     "is open for writing. The application can name it with excluded() if backups do not need"
-                + " it, or with appendOnly() if it only grows and all background work of the engine holds"
-                + " the writeLock; otherwise the table has to be closed.");
+                            + " it, or with appendOnly() if it only grows and all background work of the engine holds"
+                            + " the writeLock; otherwise the table has to be closed.");
         }
         if (isInPlace && !moment.open().isKnown()) {
             throw new TableInUseException(
                     name,
-                    "is named by changedInPlace(), and this system does not tell whether it is locked. " + TableException.EXCLUDE);
+                    "is named by changedInPlace(), and this system does not tell whether it is locked. "
+                            + TableException.EXCLUDE);
         }
     }
 
@@ -174,10 +175,10 @@ final class SnapshotFiles extends TableVisitor {
                 name,
                 isClosed
                         ? "was changed while its table was closed for the snapshot."
-                + " Stop any other process that writes to it; otherwise the application's close action does"
-                + " not stop all writes. " + TableException.EXCLUDE
+                                + " Stop any other process that writes to it; otherwise the application's close action does"
+                                + " not stop all writes. " + TableException.EXCLUDE
                         : "was changed without the write lock. The application avoids this if its background work"
-                + " holds the lock, or with excluded() if backups do not need the file.");
+                                + " holds the lock, or with excluded() if backups do not need the file.");
     }
 
     private void addLinked(LiveFile file, int number, boolean isActive, boolean isImmutable) throws IOException {

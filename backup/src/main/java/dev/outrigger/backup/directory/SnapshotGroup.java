@@ -31,9 +31,8 @@ final class SnapshotGroup implements Closeable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private static final String NO_LOCK =
-            "The application has set no writeLock()."
-                + " With one the table stays open, unless its files are locked or open for writing.";
+    private static final String NO_LOCK = "The application has set no writeLock()."
+            + " With one the table stays open, unless its files are locked or open for writing.";
 
     private final DirectoryTablesBuilder settings;
     private final List<LiveTable> tables;
@@ -162,9 +161,10 @@ final class SnapshotGroup implements Closeable {
 
     static void requireDirectory(LiveTable table) throws TableException {
         if (!Files.isDirectory(table.directory, NOFOLLOW_LINKS)) {
-            throw new TableException("Table " + TableException.quoted(table.name.value()) + " is a symbolic link or a file, and backups take only directories."
-                + " Stop the node, and put the directory itself there."
-                + " If it is no table, the application's developer can leave it out with tables().");
+            throw new TableException("Table " + TableException.quoted(table.name.value())
+                    + " is a symbolic link or a file, and backups take only directories."
+                    + " Stop the node, and put the directory itself there."
+                    + " If it is no table, the application's developer can leave it out with tables().");
         }
     }
 
@@ -174,7 +174,8 @@ final class SnapshotGroup implements Closeable {
         if (isClosed) { // Only a warning, since files as after a crash are better than no backup.
             table.unclosed
                     .examine(table.name, moment.open())
-                    .ifPresent(found -> warnings.add(Sentences.join("This backup may lack the latest writes", found.describe())));
+                    .ifPresent(found ->
+                            warnings.add(Sentences.join("This backup may lack the latest writes", found.describe())));
         }
         StaleFiles stale = requireNonNull(staleFiles.get(table));
         SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, stale, isClosed);

@@ -28,7 +28,9 @@ final class SnapshotModes {
         FileNames omitted = new FileNames();
         TableDescription description = DirectorySchema.describe(emptyDirectories, files, directories, omitted::add);
         if (!omitted.isEmpty()) {
-            warnings.accept("Table " + name + " has too many empty directories to record them all. A restore does not create " + omitted + ". Remove the empty directories that the application does not need.");
+            warnings.accept(
+                    "Table " + name + " has too many empty directories to record them all. A restore does not create "
+                            + omitted + ". Remove the empty directories that the application does not need.");
         }
         if (!files.isExact() || !directories.isExact()) {
             warnings.accept("Table " + name + " has too many files with different modes to record them all."

@@ -26,8 +26,9 @@ final class Subdirectories extends DataDirectory {
     /** So that the stand-in is a valid name, whatever its characters are. */
     private static final int STAND_IN_CHARACTERS = 24;
 
-    private static final String ALLOW_WRITES = "Let the user of the process write to the data directory, and check that its volume is not"
-                + " mounted read-only";
+    private static final String ALLOW_WRITES =
+            "Let the user of the process write to the data directory, and check that its volume is not"
+                    + " mounted read-only";
     private static final String RENAME = "Restore the table under another name, with rename in the request.";
 
     private final Path root;
@@ -142,9 +143,10 @@ final class Subdirectories extends DataDirectory {
     private void requireNoDataLeftOut(TableName table) throws IOException {
         Optional<String> file = dataLeftOut(table.value());
         if (file.isPresent()) {
-            throw new TableException(
-                    "The directory " + quoted(table.value()) + " is not backed up, since " + whyNoTable(table).orElseThrow() + ", but it has other data too, such as " + quoted(file.get()) + ". Move the state directory and the backups out of it."
-                + " If it is no table, the application's developer can leave it out with tables().");
+            throw new TableException("The directory " + quoted(table.value()) + " is not backed up, since "
+                    + whyNoTable(table).orElseThrow() + ", but it has other data too, such as " + quoted(file.get())
+                    + ". Move the state directory and the backups out of it."
+                    + " If it is no table, the application's developer can leave it out with tables().");
         }
     }
 
@@ -198,11 +200,13 @@ final class Subdirectories extends DataDirectory {
         }
         for (Path entry : FileTree.list(root)) {
             if (nameOf(entry).isEmpty() && standIn(entry).equals(table)) {
-                throw new TableException("The directory " + quoted(String.valueOf(entry.getFileName())) + " cannot be backed up, since its name "
+                throw new TableException("The directory " + quoted(String.valueOf(entry.getFileName()))
+                        + " cannot be backed up, since its name "
                         + (FileNames.isExact(root.relativize(entry))
                                 ? "is too long for a table. Rename it to at most 96 characters; each byte other than a"
-                + " letter, a digit, '.', '_' or '-' counts as three."
-                                : "is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", or rename the directory if its name is not UTF-8."));
+                                        + " letter, a digit, '.', '_' or '-' counts as three."
+                                : "is not valid in the locale of this process. " + TableException.USE_UTF_8
+                                        + ", or rename the directory if its name is not UTF-8."));
             }
         }
     }
@@ -236,9 +240,13 @@ final class Subdirectories extends DataDirectory {
                             && root.equals(directory.getParent())
                             && name.equals(String.valueOf(directory.getFileName()))
                     ? Optional.empty()
-                    : Optional.of("This node cannot have a table " + quoted(name) + ", since each table is a directory. Use a name without a slash, and without a dot at its start.");
+                    : Optional.of(
+                            "This node cannot have a table " + quoted(name)
+                                    + ", since each table is a directory. Use a name without a slash, and without a dot at its start.");
         } catch (InvalidPathException e) {
-            return Optional.of("The name of table " + quoted(name) + " is not valid for a directory in the locale of this process. " + TableException.USE_UTF_8 + ", or use another name.");
+            return Optional.of("The name of table " + quoted(name)
+                    + " is not valid for a directory in the locale of this process. " + TableException.USE_UTF_8
+                    + ", or use another name.");
         }
     }
 
@@ -278,7 +286,8 @@ final class Subdirectories extends DataDirectory {
 
     /** @param why a clause, such as "it holds backups" */
     static String describeTaken(TableName table, String why) {
-        return "A restore may not replace " + quoted(table.value()) + " in the data directory, which is no table: " + why + ". " + RENAME;
+        return "A restore may not replace " + quoted(table.value()) + " in the data directory, which is no table: "
+                + why + ". " + RENAME;
     }
 
     private RenameRules renameRules() throws IOException {
@@ -301,7 +310,8 @@ final class Subdirectories extends DataDirectory {
             }
         }
         return byReason.entrySet().stream()
-                .map(entry -> "The backup leaves out " + entry.getValue() + " in the data directory: " + entry.getKey() + ".")
+                .map(entry ->
+                        "The backup leaves out " + entry.getValue() + " in the data directory: " + entry.getKey() + ".")
                 .toList();
     }
 }

@@ -138,8 +138,8 @@ final class TableExchange {
                         table.toString(),
                         replaced.toString(),
                         "A restore was interrupted after it had moved the table to the second path, and a new"
-                + " table has appeared at the first. Move the new one away and start again, which puts the"
-                + " old table back. The application must create no table before it opens DirectoryTables.");
+                                + " table has appeared at the first. Move the new one away and start again, which puts the"
+                                + " old table back. The application must create no table before it opens DirectoryTables.");
             }
             move(replaced, table);
         }

@@ -57,20 +57,25 @@ abstract class TableVisitor extends SimpleFileVisitor<Path> {
 
     /** Returns the warning that names what the walk has left out. */
     final String describeExcluded(TableName name) {
-        return "As the application asks with excluded(), the backup of table " + name + " leaves out " + excludedNames + ".";
+        return "As the application asks with excluded(), the backup of table " + name + " leaves out " + excludedNames
+                + ".";
     }
 
     final void requireStorable(String name, Path path, BasicFileAttributes attributes) throws TableException {
         if (!FileNames.isExact(table.relativize(path))) {
-            throw new TableException("The name of the file " + quoted(name) + " is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", or rename the file if its name is not UTF-8.");
+            throw new TableException(
+                    "The name of the file " + quoted(name) + " is not valid in the locale of this process. "
+                            + TableException.USE_UTF_8 + ", or rename the file if its name is not UTF-8.");
         }
         if (name.indexOf('\\') >= 0) {
-            throw new TableException(
-                    "The file " + quoted(name) + " has a backslash in its name, which backups cannot store. Rename the file. " + TableException.EXCLUDE);
+            throw new TableException("The file " + quoted(name)
+                    + " has a backslash in its name, which backups cannot store. Rename the file. "
+                    + TableException.EXCLUDE);
         }
         if (!attributes.isRegularFile()) {
-            throw new TableException("The file " + quoted(name) + " is a link, a socket or a device, which backups cannot store."
-                + " Move it out of the table, or replace a link by its target. " + TableException.EXCLUDE);
+            throw new TableException(
+                    "The file " + quoted(name) + " is a link, a socket or a device, which backups cannot store."
+                            + " Move it out of the table, or replace a link by its target. " + TableException.EXCLUDE);
         }
     }
 

@@ -20,8 +20,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 final class UnclosedFiles {
 
-    private static final String REMEDY = "The application's developer must make the close action shut the engine down. Until then, stop the node and"
-            + " restore with the backup tool. Use excluded() only for a file that the engine does not use";
+    private static final String REMEDY =
+            "The application's developer must make the close action shut the engine down. Until then, stop the node and"
+                    + " restore with the backup tool. Use excluded() only for a file that the engine does not use";
 
     private final DirectoryTablesBuilder settings;
     private final DataDirectory data;
@@ -45,8 +46,8 @@ final class UnclosedFiles {
             obstacles.remove(table);
             return Optional.empty();
         }
-        RestoreObstacle obstacle =
-                RestoreObstacle.of(table, "the application's close action has left " + files + " open for writing", REMEDY);
+        RestoreObstacle obstacle = RestoreObstacle.of(
+                table, "the application's close action has left " + files + " open for writing", REMEDY);
         obstacles.put(table, obstacle);
         return Optional.of(obstacle);
     }

@@ -14,7 +14,8 @@ public record RestoreId(String value) {
     /** @throws IllegalArgumentException if the value is malformed */
     public RestoreId {
         if (!ALLOWED.matcher(value).matches()) {
-            throw new IllegalArgumentException("restore id: '" + value + "' (expected: 1 to 64 letters, digits or '-')");
+            throw new IllegalArgumentException(
+                    "restore id: '" + value + "' (expected: 1 to 64 letters, digits or '-')");
         }
     }
 

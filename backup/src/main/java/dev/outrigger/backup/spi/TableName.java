@@ -19,8 +19,8 @@ public record TableName(String value) implements Comparable<TableName> {
         if (value.isEmpty()
                 || !UTF_8.newEncoder().canEncode(value)
                 || encode(value).length() > MAX_ENCODED) {
-            throw new IllegalArgumentException(
-                    "table: '" + value + "' (expected: 1 to " + MAX_ENCODED + " characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three)");
+            throw new IllegalArgumentException("table: '" + value + "' (expected: 1 to " + MAX_ENCODED
+                    + " characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three)");
         }
     }
 

@@ -40,7 +40,8 @@ public final class ExactInputStream extends BlockInputStream {
         }
         int read = readSource(bytes, offset, (int) Math.min(length, remaining));
         if (read < 0) {
-            throw new EOFException("object: " + object.name() + " ended " + remaining + " bytes before its length of " + object.bytes());
+            throw new EOFException("object: " + object.name() + " ended " + remaining + " bytes before its length of "
+                    + object.bytes());
         }
         remaining -= read;
         return read;
@@ -54,8 +55,11 @@ public final class ExactInputStream extends BlockInputStream {
             if (e instanceof StoreException || StoreException.isTimeout(e) || !(converted instanceof StoreException)) {
                 throw converted;
             }
-            throw new StoreFaultException("The download of " + object.name() + " broke off. If that recurs, check the store, and any proxy in front of it.",
-                    object.name(), e);
+            throw new StoreFaultException(
+                    "The download of " + object.name()
+                            + " broke off. If that recurs, check the store, and any proxy in front of it.",
+                    object.name(),
+                    e);
         }
     }
 

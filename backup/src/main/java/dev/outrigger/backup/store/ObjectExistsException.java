@@ -7,8 +7,10 @@ public final class ObjectExistsException extends StoreException {
 
     /** Creates an exception that names the object. */
     public ObjectExistsException(ObjectName name) {
-        super(Kind.WAIT, "The file " + name + " exists already, and was not replaced. Try again."
-                + " If that recurs, check whether two nodes write backups with the same id there.");
+        super(
+                Kind.WAIT,
+                "The file " + name + " exists already, and was not replaced. Try again."
+                        + " If that recurs, check whether two nodes write backups with the same id there.");
     }
 
     @Override

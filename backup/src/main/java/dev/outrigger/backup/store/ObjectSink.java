@@ -54,7 +54,10 @@ public abstract class ObjectSink extends OutputStream {
     /** Sets the state to {@code FAILED} until the operation has succeeded. */
     private void startOperation() throws IOException {
         if (state != State.WRITING) {
-            throw new StoreException(Kind.WAIT, "The file " + name + " takes no more data, since its write has " + (state == State.FAILED ? "failed" : "ended") + ". Try again.");
+            throw new StoreException(
+                    Kind.WAIT,
+                    "The file " + name + " takes no more data, since its write has "
+                            + (state == State.FAILED ? "failed" : "ended") + ". Try again.");
         }
         state = State.FAILED;
     }

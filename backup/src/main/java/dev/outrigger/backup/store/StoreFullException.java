@@ -13,7 +13,11 @@ public final class StoreFullException extends StoreException {
      * @param failure a sentence that says what was refused, and that there is no space
      */
     public StoreFullException(String failure, Location location, Throwable cause) {
-        super(Kind.REFUSED, Sentences.join(failure, remedyAt(location)), location instanceof FileLocation file ? file.directory() : location, cause);
+        super(
+                Kind.REFUSED,
+                Sentences.join(failure, remedyAt(location)),
+                location instanceof FileLocation file ? file.directory() : location,
+                cause);
     }
 
     /** Does not advise deleting backups, which fails too: a deletion begins with writing its records. */

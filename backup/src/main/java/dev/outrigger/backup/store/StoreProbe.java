@@ -68,12 +68,15 @@ public final class StoreProbe {
     private void requireVisible(ObjectName name) throws IOException {
         boolean listed = !store.list(name.value(), "", 1).isEmpty();
         if (store.read(name, 1).isEmpty()) { // Another process with the same owner may have removed it.
-            throw new StoreException(Kind.WAIT, "A test file is gone right after it was written. Check that no other process has the same node id,"
-                    + " and that no other program deletes files at the location.");
+            throw new StoreException(
+                    Kind.WAIT,
+                    "A test file is gone right after it was written. Check that no other process has the same node id,"
+                            + " and that no other program deletes files at the location.");
         }
         if (!listed) {
             throw new StoreException(
-                    Kind.DAMAGED, "The store does not list a test file that was just written, so backups could be overlooked."
+                    Kind.DAMAGED,
+                    "The store does not list a test file that was just written, so backups could be overlooked."
                             + " Use a store whose listings are up to date at once, without a cache in front of it.");
         }
     }

@@ -298,7 +298,8 @@ class DirectoryTablesTest {
         TableName lost = new TableName("lost+found");
         host.write("lost+found/#12", "found");
         assertThatThrownBy(() -> tables.commit(stage(tables, "r1", lost, true, NEW)))
-                .hasMessageContaining("'lost+found' in the data directory, which is no table: it belongs to the file system");
+                .hasMessageContaining(
+                        "'lost+found' in the data directory, which is no table: it belongs to the file system");
         assertThat(host.contents(lost)).containsOnlyKeys("#12");
     }
 

@@ -85,7 +85,8 @@ class HangingCheckpointTest {
         assertThatThrownBy(() -> passTimeUntilDone(backup)).hasMessageContaining("nor added to its copy within 600 s");
         assertThat(bytesOfCopies()).isZero();
         for (int later = 0; later < 3; later++) {
-            assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("still writing the checkpoint of an earlier backup");
+            assertThatThrownBy(() -> backUp(tables))
+                    .hasMessageContaining("still writing the checkpoint of an earlier backup");
         }
         assertThat(engine.calls).hasValue(1);
         assertThat(engine.host.leftovers()).hasSize(1);
@@ -270,7 +271,8 @@ class HangingCheckpointTest {
         backUp(tables);
         engine.freeBytes.set(100_000);
 
-        assertThatThrownBy(() -> backUp(tables)).hasMessageContaining("at least 60000 bytes, and the volume of the data directory has 50000");
+        assertThatThrownBy(() -> backUp(tables))
+                .hasMessageContaining("at least 60000 bytes, and the volume of the data directory has 50000");
         assertThat(engine.calls).hasValue(1);
 
         engine.host.write("orders/rows", "x".repeat(30_000));

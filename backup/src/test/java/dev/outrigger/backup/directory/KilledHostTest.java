@@ -58,7 +58,8 @@ class KilledHostTest {
             assertThatIOException()
                     .as("the tables of a running process")
                     .isThrownBy(() -> host.builder().open())
-                    .withMessageStartingWith("Another process uses the data directory " + host.root + ": a node, or the backup tool");
+                    .withMessageStartingWith(
+                            "Another process uses the data directory " + host.root + ": a node, or the backup tool");
             assertThat(process.waitFor(delay.toMillis(), TimeUnit.MILLISECONDS))
                     .as(Files.readString(output))
                     .isFalse();

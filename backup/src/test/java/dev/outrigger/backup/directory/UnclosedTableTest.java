@@ -66,8 +66,9 @@ class UnclosedTableTest {
         FileChannel engine = leaveOpen("orders/1.log", mode);
 
         assertThatThrownBy(this::restore)
-                .hasMessageStartingWith("Table 'orders' cannot be replaced, since the application's close action has left"
-                        + " '1.log' open for writing. The application's developer must make the close action shut the engine down");
+                .hasMessageStartingWith(
+                        "Table 'orders' cannot be replaced, since the application's close action has left"
+                                + " '1.log' open for writing. The application's developer must make the close action shut the engine down");
 
         engine.write(ByteBuffer.wrap(" and new".getBytes(UTF_8)), 3);
         assertThat(host.contents(ORDERS)).isEqualTo(Map.of("1.log", "old and new"));

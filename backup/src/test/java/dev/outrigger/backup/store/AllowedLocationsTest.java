@@ -59,8 +59,10 @@ class AllowedLocationsTest {
     @Test
     void aRefusalNamesTheLocationAndTheRoots() {
         assertThatThrownBy(() -> roots.check(Location.parse("s3://others/x/")))
-                .hasMessage("The location s3://others/x is not allowed on this node. Use a location at or under one of these: file://" + root
-                        + ", s3://backups/prod. To allow another one, add it to the setting backup-roots, and restart the node.");
+                .hasMessage(
+                        "The location s3://others/x is not allowed on this node. Use a location at or under one of these: file://"
+                                + root
+                                + ", s3://backups/prod. To allow another one, add it to the setting backup-roots, and restart the node.");
     }
 
     @Test
@@ -155,9 +157,9 @@ class AllowedLocationsTest {
                 .isNotInstanceOf(LocationNotAllowedException.class)
                 .hasMessageStartingWith("The directory " + root)
                 .extracting("reason")
-                .isEqualTo(
-                        "The directory " + root + " for backups does not exist or cannot be entered. Mount its disk, create it"
- + " or check its permissions: the node does not create it.");
+                .isEqualTo("The directory " + root
+                        + " for backups does not exist or cannot be entered. Mount its disk, create it"
+                        + " or check its permissions: the node does not create it.");
         assertNotAllowed("file://" + outside);
     }
 

@@ -37,7 +37,8 @@ class ObjectStoresTest {
         ObjectStores stores = stores(allowed);
         stores.close();
         stores.close();
-        assertThatThrownBy(() -> stores.open(allowed)).hasMessage("The node is shutting down. Try again after its restart.");
+        assertThatThrownBy(() -> stores.open(allowed))
+                .hasMessage("The node is shutting down. Try again after its restart.");
     }
 
     @Test
@@ -45,12 +46,10 @@ class ObjectStoresTest {
         Path file = Files.createFile(root.resolve("file"));
         try (ObjectStores stores = stores(new FileLocation(root.toString()))) {
             assertThatThrownBy(() -> stores.open(new FileLocation(file + "/below")))
-                    .isInstanceOfSatisfying(
-                            StoreException.class,
-                            e -> {
- assertThat(e.kind()).isEqualTo(StoreException.Kind.REFUSED);
- assertThat(e.describe()).contains("a file is where a directory must be");
- });
+                    .isInstanceOfSatisfying(StoreException.class, e -> {
+                        assertThat(e.kind()).isEqualTo(StoreException.Kind.REFUSED);
+                        assertThat(e.describe()).contains("a file is where a directory must be");
+                    });
         }
     }
 

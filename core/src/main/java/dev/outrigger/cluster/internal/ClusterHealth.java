@@ -107,7 +107,8 @@ public record ClusterHealth(
     String explanation() {
         String message = message(MemberHealth::explain);
         String remedy = problems.stream()
-                .filter(member -> !member.address().equals(self) && !member.status().isGone())
+                .filter(member ->
+                        !member.address().equals(self) && !member.status().isGone())
                 .flatMap(member -> member.fault().stream())
                 .map(PeerFault::action)
                 .findFirst()

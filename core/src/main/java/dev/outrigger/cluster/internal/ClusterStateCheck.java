@@ -69,7 +69,8 @@ public final class ClusterStateCheck implements HealthCheck {
     public HealthResult check() throws Exception {
         if (calls.hasOverdueCall()) {
             return HealthResult.unhealthy("The host does not answer when asked for the state of the cluster.")
-                    .withAction("Take a thread dump with jstack to see what it waits for. If this lasts, restart the node.");
+                    .withAction(
+                            "Take a thread dump with jstack to see what it waits for. If this lasts, restart the node.");
         }
         ClusterState state;
         try {
@@ -81,8 +82,7 @@ public final class ClusterStateCheck implements HealthCheck {
         }
         update(state);
         MemberStatus status = state.selfStatus();
-        HealthResult result =
-                status == MemberStatus.UP ? HealthResult.healthy() : notUp(status);
+        HealthResult result = status == MemberStatus.UP ? HealthResult.healthy() : notUp(status);
         return result.withDetail("address", state.self().address().value())
                 .withDetail("members", state.members().size());
     }

@@ -103,7 +103,11 @@ public final class Connectivity {
         for (Peer peer : currentPeers()) {
             Optional<String> url = Optional.of(peer.opsUrl().toString());
             reports.add(new ConnectivityReport(
-                    peer.address(), ConnectivityReport.PEER, url, false, peer.check().report()));
+                    peer.address(),
+                    ConnectivityReport.PEER,
+                    url,
+                    false,
+                    peer.check().report()));
         }
         return reports;
     }

@@ -26,7 +26,8 @@ public record PeerFault(String cause, String action) {
 
     static final PeerFault UNREADABLE = new PeerFault(
             "its health is unknown, because this node cannot read its answer",
-            "Check that " + ADDRESS + " leads to its sidecar, and that no proxy changes the answer of /cluster/summary.");
+            "Check that " + ADDRESS
+                    + " leads to its sidecar, and that no proxy changes the answer of /cluster/summary.");
 
     static final PeerFault TIMEOUT = new PeerFault(
             "the request times out",
@@ -86,7 +87,8 @@ public record PeerFault(String cause, String action) {
             case 404 ->
                 new PeerFault(
                         "its health is unknown, because it has no route /cluster/summary (404)",
-                        "Check the port and the path prefix of " + ADDRESS + ". If they are right, upgrade the member.");
+                        "Check the port and the path prefix of " + ADDRESS
+                                + ". If they are right, upgrade the member.");
             default ->
                 new PeerFault(
                         "the request for its health fails with status " + status,

@@ -42,7 +42,8 @@ public final class WatchedFiles<T> implements WatchedResource {
     private byte[] rejectedDigest = new byte[0];
     private String lastError = "";
 
-    private WatchedFiles(String name, String what, List<Path> files, Parser<T> parser, T current, byte[] currentDigest) {
+    private WatchedFiles(
+            String name, String what, List<Path> files, Parser<T> parser, T current, byte[] currentDigest) {
         this.name = name;
         this.what = what;
         this.files = files;

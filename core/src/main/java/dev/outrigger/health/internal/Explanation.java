@@ -46,7 +46,8 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
             case "starting" -> new Explanation("the node has not started yet", BuiltInReason.STARTING);
             case "draining" ->
                 new Explanation("the node is shutting down or leaving its cluster", BuiltInReason.DRAINING);
-            case "monitor_stalled" -> new Explanation("the health checks have stopped running", BuiltInReason.MONITOR_STALLED);
+            case "monitor_stalled" ->
+                new Explanation("the health checks have stopped running", BuiltInReason.MONITOR_STALLED);
             case SHARDS -> of(report.shards());
             default -> new Explanation("", Optional.empty(), Optional.empty());
         });
@@ -57,12 +58,16 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         if (check.excusedBy()
                 .isPresent()) { // The usual advice for a liveness check is a restart, which would end the job.
             return new Explanation(
-                    Sentences.join(describe(check), "The check " + excuse(check.excusedBy().get())),
+                    Sentences.join(
+                            describe(check),
+                            "The check " + excuse(check.excusedBy().get())),
                     BuiltInReason.PAUSE);
         }
         Optional<HealthResult> result = check.last().map(CheckOutcome::result);
         return switch (check.status()) {
-            case STALE -> new Explanation("The check has not run for too long, so its last result does not count.", BuiltInReason.STALE);
+            case STALE ->
+                new Explanation(
+                        "The check has not run for too long, so its last result does not count.", BuiltInReason.STALE);
             case HUNG ->
                 new Explanation(
                         describe(check),
@@ -98,9 +103,11 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
             return message;
         }
         return last.isPassing()
-                ? "The check passes now, but counts only after " + check.options().rise() + " passes in a row."
+                ? "The check passes now, but counts only after "
+                        + check.options().rise() + " passes in a row."
                 : Sentences.join(
-                        "The check fails now, but counts only after " + check.options().fall() + " failures in a row",
+                        "The check fails now, but counts only after "
+                                + check.options().fall() + " failures in a row",
                         message);
     }
 

@@ -130,8 +130,7 @@ public final class HealthMonitor implements AutoCloseable {
     void startWithoutThread() {
         synchronized (lock) {
             if (startCalled || closed) {
-                throw new IllegalStateException(
-                        "The health monitor was already started or closed. Build a new one.");
+                throw new IllegalStateException("The health monitor was already started or closed. Build a new one.");
             }
             startedAt = clock.elapsedNanos();
             startCalled = true;

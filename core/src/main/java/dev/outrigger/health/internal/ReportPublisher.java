@@ -32,7 +32,9 @@ final class ReportPublisher {
             listener.accept(report);
             return true;
         } catch (RuntimeException | Error failure) {
-            LOG.error("A listener of health reports failed, so an answer may be out of date until the next report.", failure);
+            LOG.error(
+                    "A listener of health reports failed, so an answer may be out of date until the next report.",
+                    failure);
             return false;
         }
     }

@@ -231,8 +231,9 @@ final class ScheduledCheck {
     /** The usual actions are about the code of the check, which has not run. */
     private static CheckOutcome withoutThread(CheckOutcome outcome) {
         HealthResult result = outcome.result()
-                .withAction("Take a thread dump with jstack to see what occupies the threads. Check the process's limits"
-                        + " for threads and memory, and the size of the executor if the host supplies one for checks.");
+                .withAction(
+                        "Take a thread dump with jstack to see what occupies the threads. Check the process's limits"
+                                + " for threads and memory, and the size of the executor if the host supplies one for checks.");
         return new CheckOutcome(result, outcome.code(), outcome.time(), outcome.duration());
     }
 

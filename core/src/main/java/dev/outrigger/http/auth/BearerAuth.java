@@ -90,12 +90,14 @@ public final class BearerAuth implements Authenticator {
     static BearerAuth fromEnvironment(String variable, UnaryOperator<@Nullable String> environment) {
         String text = environment.apply(requireNonNull(variable, "variable"));
         if (text == null) {
-            throw new UnusableFileException("The environment variable " + variable + " is not set. Set it to the token that clients must send.");
+            throw new UnusableFileException("The environment variable " + variable
+                    + " is not set. Set it to the token that clients must send.");
         }
         try {
             return fixed(BearerToken.parse(variable, text));
         } catch (UnusableFileException e) {
-            throw new UnusableFileException("Cannot use the tokens in the environment variable " + variable + ". " + e.getMessage());
+            throw new UnusableFileException(
+                    "Cannot use the tokens in the environment variable " + variable + ". " + e.getMessage());
         }
     }
 

@@ -70,7 +70,8 @@ record BearerToken(Principal principal, byte[] digest) {
             }
         }
         if (tokens.isEmpty()) {
-            throw new UnusableFileException("There is no token. Write one token alone, or lines of the form 'NAME read|write TOKEN'.");
+            throw new UnusableFileException(
+                    "There is no token. Write one token alone, or lines of the form 'NAME read|write TOKEN'.");
         }
         return List.copyOf(tokens);
     }
@@ -88,14 +89,16 @@ record BearerToken(Principal principal, byte[] digest) {
         if (words.length == 1 && single) {
             if (entryAndComment.length > 1) { // Otherwise "operator # no token yet" would let "operator" write.
                 throw malformed(
-                        line, "has a comment after one word, which may be a name or a token. Move the comment to"
+                        line,
+                        "has a comment after one word, which may be a name or a token. Move the comment to"
                                 + " its own line.");
             }
             return newToken(line, defaultName, words[0], Permission.WRITE);
         }
         if (words.length != 3) {
             throw malformed(
-                    line, "does not have three words. Write 'NAME read|write TOKEN'. A token may stand alone"
+                    line,
+                    "does not have three words. Write 'NAME read|write TOKEN'. A token may stand alone"
                             + " only if it is the only one.");
         }
         if (!NAME.matcher(words[0]).matches()) {
@@ -104,7 +107,9 @@ record BearerToken(Principal principal, byte[] digest) {
         return switch (words[1].toLowerCase(Locale.ROOT)) {
             case "read" -> newToken(line, words[0], words[2], Permission.READ);
             case "write" -> newToken(line, words[0], words[2], Permission.WRITE);
-            default -> throw malformed(line, "has no permission as its second word. Write 'NAME read TOKEN' or 'NAME write TOKEN'.");
+            default ->
+                throw malformed(
+                        line, "has no permission as its second word. Write 'NAME read TOKEN' or 'NAME write TOKEN'.");
         };
     }
 

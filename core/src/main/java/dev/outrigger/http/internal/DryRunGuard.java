@@ -65,7 +65,8 @@ public final class DryRunGuard implements Handler {
         for (String name : names) {
             if (EditDistance.resembles(name, DRY_RUN)
                     && !values(request, fields, name).stream().allMatch(value -> TypedValues.is(value, "false"))) {
-                throw Problem.badRequest("This route has no dry run, so nothing was done. Send the request without " + name + " only if you want it carried out.")
+                throw Problem.badRequest("This route has no dry run, so nothing was done. Send the request without "
+                                + name + " only if you want it carried out.")
                         .asException();
             }
         }
@@ -85,7 +86,7 @@ public final class DryRunGuard implements Handler {
         } catch (JsonFormatException e) {
             if (EditDistance.letters(new String(body, UTF_8)).contains("dryrun")) {
                 throw Problem.badRequest("The body seems to ask for a dry run, so nothing was done."
-                        + " Cannot read the body as " + e.getMessage() + ". Send one valid JSON object.")
+                                + " Cannot read the body as " + e.getMessage() + ". Send one valid JSON object.")
                         .asException();
             }
             return NO_FIELDS;

@@ -59,7 +59,7 @@ public final class PercentDecoding {
 
     private static ProblemException malformed() {
         return Problem.badRequest("The path or query has malformed percent-encoding. Encode it as UTF-8, and write %"
-                + " itself as %25.")
+                        + " itself as %25.")
                 .asException();
     }
 }

@@ -130,7 +130,8 @@ public final class MetricsCollector {
                     family.metadata().base() + Metadata.suffixOf(family.type()).text();
             String origin = family.content().origin();
             if (origin.isEmpty()) {
-                String message = "An earlier metric already uses this name. Rename one of them, or register it only once.";
+                String message =
+                        "An earlier metric already uses this name. Rename one of them, or register it only once.";
                 return new FailedFamily(name, new UnservableException(message));
             }
             String message = "Another source serves the metric " + name + ". Give the rule another name.";

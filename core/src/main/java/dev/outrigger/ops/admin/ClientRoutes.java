@@ -110,8 +110,10 @@ public final class ClientRoutes {
     private Response get(Request request) {
         ClientReport client = table.get()
                 .report(request.pathParameter("id"))
-                .orElseThrow(() -> Problem.notFound("No client has this id. Take an id from the list of clients, which forgets the least"
-                        + " recent ones.").asException());
+                .orElseThrow(() -> Problem.notFound(
+                                "No client has this id. Take an id from the list of clients, which forgets the least"
+                                        + " recent ones.")
+                        .asException());
         return Response.json(200, JsonWriter.object(json -> {
             write(json, client);
             json.objects(

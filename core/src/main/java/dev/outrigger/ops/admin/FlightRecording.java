@@ -80,7 +80,9 @@ record FlightRecording(Recording recording) implements AutoCloseable {
     }
 
     private static RuntimeException secretsConflict() {
-        return Problem.of(409, "Another recording of this process records its environment or command line, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.")
+        return Problem.of(
+                        409,
+                        "Another recording of this process records its environment or command line, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.")
                 .asException();
     }
 

@@ -98,7 +98,9 @@ public final class MaintenanceRoutes {
     private synchronized Response begin(Request request) {
         String reason = reason(request);
         if (probes.get().isDraining()) { // The caller would rely on a maintenance that the next process does not have.
-            throw Problem.busy("The node is draining, and a maintenance would end with its process. Send the request again after the restart.", RETRY_SECONDS)
+            throw Problem.busy(
+                            "The node is draining, and a maintenance would end with its process. Send the request again after the restart.",
+                            RETRY_SECONDS)
                     .asException();
         }
         gate.close(reason);

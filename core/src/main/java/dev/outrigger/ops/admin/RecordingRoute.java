@@ -77,7 +77,8 @@ public final class RecordingRoute implements Handler {
             throw unavailable();
         }
         if (!busy.compareAndSet(false, true)) {
-            throw Problem.of(409, "A recording is being made already. Try again when it has ended.").asException();
+            throw Problem.of(409, "A recording is being made already. Try again when it has ended.")
+                    .asException();
         }
         try {
             request.notes().operation("record " + seconds + " s");

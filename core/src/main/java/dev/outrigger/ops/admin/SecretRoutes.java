@@ -75,23 +75,26 @@ public final class SecretRoutes {
     private static final Problem NO_VALUE = Problem.badRequest("value: empty (expected: at least one character)");
 
     /** All nodes of a cluster need the same secrets, so the keystore of one node cannot hold them. */
-    private static final Problem MANY_NODES =
-            Problem.of(503, "Secrets can be changed on a single node only, and this is one of several. Change the secret where each node gets it: in its environment or its keystore file.");
+    private static final Problem MANY_NODES = Problem.of(
+            503,
+            "Secrets can be changed on a single node only, and this is one of several. Change the secret where each node gets it: in its environment or its keystore file.");
 
-    private static final Problem DRAINING = Problem.busy("The node is draining, and changes no secrets. Send the request again after the restart.", RETRY_SECONDS);
-    private static final Problem UNKNOWN = Problem.notFound("The keystore has no secret with this key. Check the key in the list of secrets. A"
-            + " secret from the environment cannot be deleted here.");
+    private static final Problem DRAINING = Problem.busy(
+            "The node is draining, and changes no secrets. Send the request again after the restart.", RETRY_SECONDS);
+    private static final Problem UNKNOWN =
+            Problem.notFound("The keystore has no secret with this key. Check the key in the list of secrets. A"
+                    + " secret from the environment cannot be deleted here.");
     private static final Problem UNUSABLE = Problem.busy(
             "The keystore cannot be read, so nothing was changed. Check its file and its"
-            + " password. The node's log says which is wrong.",
+                    + " password. The node's log says which is wrong.",
             RETRY_SECONDS);
     private static final Problem BUSY =
             Problem.busy("Another process is changing the keystore. Try again in a few seconds.", RETRY_SECONDS);
     private static final Problem CLOSED = Problem.busy(
-            "The application has closed the keystore, as it does when it stops. Try again after"
-            + " the restart.",
+            "The application has closed the keystore, as it does when it stops. Try again after" + " the restart.",
             RETRY_SECONDS);
-    private static final Problem FULL = Problem.of(409, "The keystore is full. Delete secrets that are no longer used, or store a shorter value.");
+    private static final Problem FULL =
+            Problem.of(409, "The keystore is full. Delete secrets that are no longer used, or store a shorter value.");
 
     private final SecretStore store;
     private final boolean singleNode;
@@ -202,7 +205,8 @@ public final class SecretRoutes {
                 .with("path", request.path())
                 .cause(cause)
                 .log("Request " + request.requestId() + " to " + request.path() + " failed. " + e.getMessage());
-        return Problem.of(500, IoCause.of(cause).explain("Cannot write the keystore")).asException();
+        return Problem.of(500, IoCause.of(cause).explain("Cannot write the keystore"))
+                .asException();
     }
 
     private static void write(JsonWriter json, SecretEntry entry) {

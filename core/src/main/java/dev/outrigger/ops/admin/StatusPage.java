@@ -152,7 +152,8 @@ public final class StatusPage {
     private Response file(Request request) {
         CompleteResponse file = files.get(request.pathParameter("file"));
         if (file == null) {
-            throw Problem.of(404, "The status page has no such file. Reload the page.").asException();
+            throw Problem.of(404, "The status page has no such file. Reload the page.")
+                    .asException();
         }
         return file;
     }

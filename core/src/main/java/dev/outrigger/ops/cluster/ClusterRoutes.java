@@ -151,8 +151,9 @@ public final class ClusterRoutes {
         String type = request.query()
                 .first("type")
                 .filter(value -> !value.isBlank())
-                .orElseThrow(() ->
-                        Problem.badRequest("The query parameter type is missing. Add ?type= with a type of shards.").asException());
+                .orElseThrow(() -> Problem.badRequest(
+                                "The query parameter type is missing. Add ?type= with a type of shards.")
+                        .asException());
         return Response.async(providerExecutor.submit(() -> regions(type)));
     }
 
@@ -221,8 +222,7 @@ public final class ClusterRoutes {
 
     private static Response leaveIfSafe(SafetyResult result, ClusterLeave leave) {
         if (!result.allowsLeaving() && !leave.isLeavingOrLeft()) {
-            throw Problem.of(409, risks(result.safety()))
-                    .asException();
+            throw Problem.of(409, risks(result.safety())).asException();
         }
         leave.begin();
         return LEAVING;
@@ -259,7 +259,8 @@ public final class ClusterRoutes {
     private Response down(NodeAddress address) throws Exception {
         ClusterState state = provider.state();
         if (state.self().address().equals(address)) {
-            throw Problem.of(409, 
+            throw Problem.of(
+                            409,
                             "A node cannot declare itself dead. To take it out of the cluster, send it POST /cluster/leave.")
                     .asException();
         }
@@ -268,7 +269,8 @@ public final class ClusterRoutes {
                         member.address().equals(address) && !member.status().isGone());
         if (!exists) {
             throw Problem.notFound("The cluster has no member " + address.value()
-                            + ", or it is already down. GET /cluster/members lists the addresses and their states.").asException();
+                            + ", or it is already down. GET /cluster/members lists the addresses and their states.")
+                    .asException();
         }
         provider.down(address);
         return ClusterJson.downed(address);

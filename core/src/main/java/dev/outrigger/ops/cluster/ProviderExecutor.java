@@ -108,8 +108,11 @@ final class ProviderExecutor {
             // Any exception of the host fails this request only.
             finish(call);
             LOG.warn("The host's {} provider failed, so a request is answered with 503.", provider, failure);
-            call.result().completeExceptionally(busy("The host's " + provider
-                            + " provider has failed. Try again. If it keeps failing, the outrigger.cluster log has its error."));
+            call.result()
+                    .completeExceptionally(
+                            busy(
+                                    "The host's " + provider
+                                            + " provider has failed. Try again. If it keeps failing, the outrigger.cluster log has its error."));
         }
     }
 
@@ -134,13 +137,15 @@ final class ProviderExecutor {
             waiting.clear();
             LOG.warn(
                     "The {} provider does not respond, and is not called again until it does. Take a thread dump with"
-                            + " jstack to see what it waits for. If this lasts, restart the node.", provider);
+                            + " jstack to see what it waits for. If this lasts, restart the node.",
+                    provider);
         }
     }
 
     private ProblemException notResponding() {
-        return busy("The host's " + provider + " provider does not answer, or the node is too busy to ask it. Try again."
-                + " If this lasts, take a thread dump with jstack and restart the node.");
+        return busy(
+                "The host's " + provider + " provider does not answer, or the node is too busy to ask it. Try again."
+                        + " If this lasts, take a thread dump with jstack and restart the node.");
     }
 
     private static ProblemException busy(String error) {

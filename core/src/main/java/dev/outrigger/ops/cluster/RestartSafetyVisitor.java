@@ -45,7 +45,8 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
         int lastId = id;
         startShard(newId, ShardNames.validOrNone(newName), newMinInSync);
         if (newId <= lastId) {
-            error = "Shard " + describe() + " is reported out of order. Ids must ascend, so it must be above " + lastId + ".";
+            error = "Shard " + describe() + " is reported out of order. Ids must ascend, so it must be above " + lastId
+                    + ".";
         } else if (newMinInSync < 0) {
             error = "Shard " + describe() + " is reported with a negative minInSync, " + newMinInSync + ".";
         }

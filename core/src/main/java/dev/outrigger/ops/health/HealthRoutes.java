@@ -216,8 +216,10 @@ public final class HealthRoutes {
                     .currentReport()
                     .check(request.pathParameter("name"))
                     .filter(found -> !liveness || found.options().kind() == CheckKind.LIVENESS)
-                    .orElseThrow(() -> Problem.notFound("No such check exists on this route. GET /ready?verbose lists all checks, and"
-                                + " /health/checks/NAME serves each of them.").asException());
+                    .orElseThrow(() -> Problem.notFound(
+                                    "No such check exists on this route. GET /ready?verbose lists all checks, and"
+                                            + " /health/checks/NAME serves each of them.")
+                            .asException());
             boolean ok = liveness ? !check.failsUnexcused() : check.status().isPassing();
             return Response.json(ok ? 200 : 503, healthJson.check(check, ok, DetailLevel.of(request)));
         };

@@ -121,7 +121,8 @@ record ProbeQuery(
             }
             for (String name : only) {
                 if (report.check(name).isEmpty()) {
-                    throw Problem.notFound("No such check: " + shorten(name) + ". GET /ready?verbose lists all checks.").asException();
+                    throw Problem.notFound("No such check: " + shorten(name) + ". GET /ready?verbose lists all checks.")
+                            .asException();
                 }
             }
             return report.filterChecks(check -> isSelected(check.name()));

@@ -57,8 +57,8 @@ public final class RunFile implements AutoCloseable {
      */
     public static RunFile open(Path directory) throws IOException {
         DurableFile.createDirectories(directory);
-        LockFile lock = LockFile.tryLock(directory.resolve(NAME + ".lock"))
-                .orElseThrow(() -> new InUseException(directory));
+        LockFile lock =
+                LockFile.tryLock(directory.resolve(NAME + ".lock")).orElseThrow(() -> new InUseException(directory));
         try {
             return open(directory.resolve(NAME), lock);
         } catch (IOException | RuntimeException | Error e) {

@@ -43,7 +43,7 @@ final class ShardListCache {
     private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final String TIMED_OUT = "shards: the host did not list them in time; try again";
-    private static final String FAILED = 
+    private static final String FAILED =
             "shards: the host failed to list them; the outrigger.health log has the error at the level DEBUG";
     private static final String TOO_MANY = "shards: too many to list; ask for one page with ?limit=";
     private static final String BUSY = "shards: too busy to list them; try again";

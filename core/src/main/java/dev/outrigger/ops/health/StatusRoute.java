@@ -140,7 +140,10 @@ public final class StatusRoute implements Handler {
         String rest = health.status() == OverallStatus.HEALTHY ? "" : health.message();
         return Response.json(200, JsonWriter.object(json -> {
             json.field("health", health.status().label())
-                    .field("message", headline.map(first -> first.text() + first.rest(rest, report)).orElse(health.message()))
+                    .field(
+                            "message",
+                            headline.map(first -> first.text() + first.rest(rest, report))
+                                    .orElse(health.message()))
                     .field("auth_enabled", node.authEnabled())
                     .field("swarm_mode", node.swarmMode())
                     .object("secret_store", store -> store.field("stale", secretsAreStale.getAsBoolean()))

@@ -140,7 +140,9 @@ public final class SummaryRoute implements Handler {
         Published current = latest;
         if (current == null || nanoTime.getAsLong() - current.nanos() > MAX_AGE_NANOS) {
             throw Problem.busy(
-                            "This member has no recent health report, because it is starting or overloaded. Try again.", 1).asException();
+                            "This member has no recent health report, because it is starting or overloaded. Try again.",
+                            1)
+                    .asException();
         }
         return request.header("If-None-Match").filter(current.etag()::equals).isPresent()
                 ? Response.empty(304).withHeader("ETag", current.etag())

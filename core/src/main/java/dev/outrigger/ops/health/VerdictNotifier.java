@@ -74,7 +74,8 @@ public final class VerdictNotifier implements AutoCloseable {
                 hasFailed = true;
                 LOG.error(
                         "The host's listener of the health verdict failed. It is called again, and further failures are not"
-                                + " logged. Report this error to the developers of the host.", e);
+                                + " logged. Report this error to the developers of the host.",
+                        e);
             }
         }
         return INTERVAL.toNanos();

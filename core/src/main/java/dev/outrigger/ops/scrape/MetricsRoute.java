@@ -48,11 +48,12 @@ public final class MetricsRoute implements NonBlockingHandler {
     private static final Operation WITH_PROTOBUF = OPERATION.responses(
             200, "The metrics, in the format that Accept prefers.", AcceptedFormat.PROTOBUF, JsonSchema.bytes());
 
-    private static final Problem TOO_SLOW =
-            Problem.busy(
-                    "The metrics could not be written within the scrape's timeout. Raise scrape_timeout in Prometheus, or"
-                            + " check whether the node is overloaded.", 1);
-    private static final Problem LANE_FULL = Problem.busy("Too many scrapes run at once. Try again, or scrape less often.", 1);
+    private static final Problem TOO_SLOW = Problem.busy(
+            "The metrics could not be written within the scrape's timeout. Raise scrape_timeout in Prometheus, or"
+                    + " check whether the node is overloaded.",
+            1);
+    private static final Problem LANE_FULL =
+            Problem.busy("Too many scrapes run at once. Try again, or scrape less often.", 1);
 
     private final SharedCollector collector;
     private final EventLoopScheduler timer;

@@ -48,6 +48,7 @@ class ClusterHealthLogTest {
         checkWithout();
         assertThat(events.messages())
                 .containsExactly(
-                        "WARN node-1: in the cluster: n3 is unreachable. GET /?verbose says what to do.", "INFO node-1: the other members are healthy");
+                        "WARN node-1: in the cluster: n3 is unreachable. GET /?verbose says what to do.",
+                        "INFO node-1: the other members are healthy");
     }
 }

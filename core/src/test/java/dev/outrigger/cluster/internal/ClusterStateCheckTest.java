@@ -108,7 +108,10 @@ class ClusterStateCheckTest {
         assertThat(connectivity.reports())
                 .extracting(
                         ConnectivityReport::status, client -> client.message().orElse(""))
-                .containsExactly(tuple(ConnectivityStatus.OFFLINE, "The member does not answer, because the connection is refused. Start the member. If it is already running, check its address and port in /health/cluster."));
+                .containsExactly(
+                        tuple(
+                                ConnectivityStatus.OFFLINE,
+                                "The member does not answer, because the connection is refused. Start the member. If it is already running, check its address and port in /health/cluster."));
         check(SELF);
         assertThat(connectivity.reports()).isEmpty();
     }

@@ -208,7 +208,8 @@ class CheckExecutionTest {
         disk.setResult(HealthResult.unhealthy("gone"));
 
         monitor.runDueChecks();
-        assertThat(Explanation.of(monitor.check("disk")).message()).isEqualTo("The check fails now, but counts only after 3 failures in a row. gone.");
+        assertThat(Explanation.of(monitor.check("disk")).message())
+                .isEqualTo("The check fails now, but counts only after 3 failures in a row. gone.");
         monitor.advanceAndRun(Duration.ofSeconds(2));
         assertThat(Explanation.of(monitor.check("disk")).message()).isEqualTo("gone");
 

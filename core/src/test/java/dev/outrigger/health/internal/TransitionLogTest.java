@@ -125,7 +125,8 @@ class TransitionLogTest {
         monitor.advance(Duration.ofSeconds(6));
 
         assertThat(events.messages())
-                .anyMatch(line -> line.startsWith("ERROR node-1: check:disk is unhealthy: No thread could be started for the call, because "));
+                .anyMatch(line -> line.startsWith(
+                        "ERROR node-1: check:disk is unhealthy: No thread could be started for the call, because "));
     }
 
     @Test

@@ -77,8 +77,11 @@ class SecretRoutesTest {
         assertThat(get("/api/v1/secrets")).isEqualTo("""
                 200 {"secrets":[{"key":"from.env","status":"configured_env","env_var":"FROM_ENV",\
                 "created_at":null,"updated_at":null}]}""");
-        assertThat(delete("/api/v1/secrets/from.env")).isEqualTo(problem(404, "The keystore has no secret with this key. Check the key in the list of secrets. A"
-                        + " secret from the environment cannot be deleted here."));
+        assertThat(delete("/api/v1/secrets/from.env"))
+                .isEqualTo(problem(
+                        404,
+                        "The keystore has no secret with this key. Check the key in the list of secrets. A"
+                                + " secret from the environment cannot be deleted here."));
     }
 
     @Test
@@ -88,8 +91,11 @@ class SecretRoutesTest {
 
         assertThat(delete(KEY)).isEqualTo("204 ");
         assertThat(get("/api/v1/secrets")).contains("\"status\":\"configured_env\"");
-        assertThat(delete(KEY)).isEqualTo(problem(404, "The keystore has no secret with this key. Check the key in the list of secrets. A"
-                        + " secret from the environment cannot be deleted here."));
+        assertThat(delete(KEY))
+                .isEqualTo(problem(
+                        404,
+                        "The keystore has no secret with this key. Check the key in the list of secrets. A"
+                                + " secret from the environment cannot be deleted here."));
     }
 
     @Test
@@ -116,7 +122,8 @@ class SecretRoutesTest {
 
         assertThat(responseText(FakeRequest.put(KEY, VALUE)))
                 .isEqualTo(problem(415, "Send the body as JSON, with the header 'Content-Type: application/json'."));
-        assertThat(put(KEY, "")).isEqualTo(problem(400, "Cannot read the body as JSON: empty. Send one valid JSON object."));
+        assertThat(put(KEY, ""))
+                .isEqualTo(problem(400, "Cannot read the body as JSON: empty. Send one valid JSON object."));
         assertThat(put(KEY, "{}")).isEqualTo(problem(400, "value: missing (expected: a text)"));
         assertThat(put(KEY, "{\"value\":7}")).isEqualTo(problem(400, "value: a number (expected: a text)"));
         assertThat(put(KEY, "{\"value\":\"\"}"))
@@ -129,7 +136,9 @@ class SecretRoutesTest {
         put(KEY, VALUE);
         singleNode = false;
         draining = true;
-        String expected = problem(503, "Secrets can be changed on a single node only, and this is one of several. Change the secret where each node gets it: in its environment or its keystore file.");
+        String expected = problem(
+                503,
+                "Secrets can be changed on a single node only, and this is one of several. Change the secret where each node gets it: in its environment or its keystore file.");
 
         assertThat(put(KEY, VALUE)).isEqualTo(expected);
         assertThat(delete(KEY)).isEqualTo(expected);
@@ -141,7 +150,9 @@ class SecretRoutesTest {
     void aDrainingNodeListsSecretsButChangesNone() {
         put(KEY, VALUE);
         draining = true;
-        String expected = problem(503, "The node is draining, and changes no secrets. Send the request again after the restart.") + " Retry-After: 5";
+        String expected =
+                problem(503, "The node is draining, and changes no secrets. Send the request again after the restart.")
+                        + " Retry-After: 5";
 
         assertThat(put(KEY, VALUE)).isEqualTo(expected);
         assertThat(delete("/api/v1/secrets/unknown")).isEqualTo(expected);
@@ -152,8 +163,11 @@ class SecretRoutesTest {
     void aKeystoreThatCannotBeReadIsListedButNotChanged() throws IOException {
         put(KEY, VALUE);
         Files.writeString(testKeystore.file(), "damaged");
-        String expected = problem(503, "The keystore cannot be read, so nothing was changed. Check its file and its"
-                + " password. The node's log says which is wrong.") + " Retry-After: 5";
+        String expected = problem(
+                        503,
+                        "The keystore cannot be read, so nothing was changed. Check its file and its"
+                                + " password. The node's log says which is wrong.")
+                + " Retry-After: 5";
 
         assertThat(put(KEY, VALUE)).isEqualTo(expected);
         assertThat(delete(KEY)).isEqualTo(expected);

@@ -15,10 +15,12 @@ import org.junit.jupiter.api.Test;
 
 class ProviderExecutorTest {
 
-    private static final String NO_ANSWER = "503 The host's cluster provider does not answer, or the node is too busy to"
-            + " ask it. Try again. If this lasts, take a thread dump with jstack and restart the node.";
-    private static final String FAILED = "503 The host's cluster provider has failed. Try again. If it keeps failing, the"
-            + " outrigger.cluster log has its error.";
+    private static final String NO_ANSWER =
+            "503 The host's cluster provider does not answer, or the node is too busy to"
+                    + " ask it. Try again. If this lasts, take a thread dump with jstack and restart the node.";
+    private static final String FAILED =
+            "503 The host's cluster provider has failed. Try again. If it keeps failing, the"
+                    + " outrigger.cluster log has its error.";
 
     private final ManualClock clock = new ManualClock();
     private final ManualScheduler loop = new ManualScheduler(clock);
@@ -54,8 +56,7 @@ class ProviderExecutorTest {
         advance(Duration.ofSeconds(3));
         assertThat(lane.spareThreads).isEqualTo(1);
         assertThat(resultOf(waiting)).isEqualTo(NO_ANSWER);
-        assertThat(resultOf(providerExecutor.submit(() -> "refused")))
-                .isEqualTo(NO_ANSWER);
+        assertThat(resultOf(providerExecutor.submit(() -> "refused"))).isEqualTo(NO_ANSWER);
         advance(Duration.ofSeconds(10));
         assertThat(lane.spareThreads).isEqualTo(1);
         assertThat(lane.tasks.queuedCount()).as("the one that is late").isEqualTo(1);
@@ -117,8 +118,7 @@ class ProviderExecutorTest {
     @Test
     void aClosedLaneIsAnsweredWith503() {
         lane.tasks.reject(true);
-        assertThat(resultOf(providerExecutor.submit(() -> "never")))
-                .isEqualTo(NO_ANSWER);
+        assertThat(resultOf(providerExecutor.submit(() -> "never"))).isEqualTo(NO_ANSWER);
         lane.tasks.reject(false);
         CompletionStage<String> next = providerExecutor.submit(() -> "next");
         lane.tasks.runAll();
@@ -128,8 +128,7 @@ class ProviderExecutorTest {
     @Test
     void afterAThreadThatCouldNotStartTheNextCallIsMade() {
         lane.tasks.failOnce();
-        assertThat(resultOf(providerExecutor.submit(() -> "never")))
-                .isEqualTo(NO_ANSWER);
+        assertThat(resultOf(providerExecutor.submit(() -> "never"))).isEqualTo(NO_ANSWER);
         CompletionStage<String> next = providerExecutor.submit(() -> "next");
         lane.tasks.runAll();
         assertThat(resultOf(next)).isEqualTo("next");

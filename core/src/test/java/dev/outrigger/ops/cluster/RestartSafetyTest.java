@@ -204,7 +204,9 @@ class RestartSafetyTest {
 
     @Test
     void contradictoryReplicasAreRefused() {
-        assertRefused(visitor -> visitor.shard(-1, 0), "Shard -1 is reported out of order. Ids must ascend, so it must be above -1.");
+        assertRefused(
+                visitor -> visitor.shard(-1, 0),
+                "Shard -1 is reported out of order. Ids must ascend, so it must be above -1.");
         assertRefused(visitor -> visitor.shard(0, -1), "Shard 0 is reported with a negative minInSync, -1.");
         assertRefused(visitor -> visitor.shard(0, 0), "Shard 0 is reported without any replica.");
         assertRefused(

@@ -171,12 +171,14 @@ class HealthRoutesTest {
         ProbeClient client = new ProbeClient(HealthMonitor.builder().check("disk", CheckOptions.readiness(), disk));
         client.monitor.advance(Duration.ofMillis(1_050));
 
-        assertThat(client.get("/health/checks/disk")).isEqualTo("""
+        assertThat(client.get("/health/checks/disk"))
+                .isEqualTo(
+                        """
                 503 {"name":"disk","ok":false,"status":"hung","kind":"readiness","scope":"local","critical":true,\
                 "message":"The check got no free thread within 1s.","time":"2026-11-21T12:00:01.050Z",\
                 "duration_ms":1000.0,"age_ms":0,"details":{},"code":"timeout","action":"%s"}""".formatted(
-                        "Take a thread dump with jstack to see what occupies the threads. Check the process's limits for"
-                                + " threads and memory, and the size of the executor if the host supplies one for checks."));
+                                        "Take a thread dump with jstack to see what occupies the threads. Check the process's limits for"
+                                                + " threads and memory, and the size of the executor if the host supplies one for checks."));
     }
 
     @Test
@@ -195,7 +197,8 @@ class HealthRoutesTest {
         ProbeClient client = started();
 
         assertThat(client.get("/health/checks/none"))
-                .isEqualTo("404 {\"error\":\"No such check exists on this route. GET /ready?verbose lists all checks, and /health/checks/NAME serves each of them.\",\"status\":404,\"request_id\":\"request-1\"}");
+                .isEqualTo(
+                        "404 {\"error\":\"No such check exists on this route. GET /ready?verbose lists all checks, and /health/checks/NAME serves each of them.\",\"status\":404,\"request_id\":\"request-1\"}");
         assertThat(client.statusCode("/readyz/none")).isEqualTo(404);
         assertThat(client.statusCode("/livez/disk")).as("not a liveness check").isEqualTo(404);
     }
@@ -218,7 +221,8 @@ class HealthRoutesTest {
 
         assertThat(client.get("/ready?only=engine")).startsWith("200 ").doesNotContain("\"disk\"");
         assertThat(client.get("/ready?only=none"))
-                .isEqualTo("404 {\"error\":\"No such check: none. GET /ready?verbose lists all checks.\",\"status\":404,\"request_id\":\"request-1\"}");
+                .isEqualTo(
+                        "404 {\"error\":\"No such check: none. GET /ready?verbose lists all checks.\",\"status\":404,\"request_id\":\"request-1\"}");
         assertThat(client.statusCode("/ready?only=")).isEqualTo(503);
     }
 

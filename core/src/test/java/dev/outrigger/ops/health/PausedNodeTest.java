@@ -91,7 +91,11 @@ class PausedNodeTest {
         assertThat(OverallHealth.of(client.routes.report()).status()).isEqualTo(OverallStatus.DEGRADED);
         assertThat(MemberProblem.in(client.routes.report()))
                 .startsWith(
-                        new MemberProblem("check:engine", "closed. The check does not fail liveness for now, since backup job b1 has paused the host.", BuiltInReason.PAUSE.action(), ""),
+                        new MemberProblem(
+                                "check:engine",
+                                "closed. The check does not fail liveness for now, since backup job b1 has paused the host.",
+                                BuiltInReason.PAUSE.action(),
+                                ""),
                         new MemberProblem(
                                 "pause:b1", "backup job b1 has paused the host", BuiltInReason.PAUSE.action(), ""));
     }

@@ -175,7 +175,8 @@ class ShardListTest {
 
         assertThat(list("/health"))
                 .startsWith("200 ")
-                .endsWith("\"shards\":null,\"warnings\":[\"shards: the host failed to list them; the outrigger.health log has the error at the level DEBUG\"]}")
+                .endsWith(
+                        "\"shards\":null,\"warnings\":[\"shards: the host failed to list them; the outrigger.health log has the error at the level DEBUG\"]}")
                 .doesNotContain("secret");
     }
 
@@ -190,7 +191,8 @@ class ShardListTest {
 
         assertThat(list("/health"))
                 .startsWith("200 ")
-                .endsWith("\"shards\":null,\"warnings\":[\"shards: too many to list; ask for one page with ?limit=\"]}");
+                .endsWith(
+                        "\"shards\":null,\"warnings\":[\"shards: too many to list; ask for one page with ?limit=\"]}");
     }
 
     @Test

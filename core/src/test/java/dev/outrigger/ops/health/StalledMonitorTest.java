@@ -139,7 +139,8 @@ class StalledMonitorTest {
         client.advance(Duration.ofMillis(500));
         client.lane.runAll();
 
-        String reason = "monitor_stalled: the health checks have stopped running. " + BuiltInReason.MONITOR_STALLED.action();
+        String reason =
+                "monitor_stalled: the health checks have stopped running. " + BuiltInReason.MONITOR_STALLED.action();
         assertThat(events.lines())
                 .contains(
                         "WARN node0: the node is not ready: " + reason,

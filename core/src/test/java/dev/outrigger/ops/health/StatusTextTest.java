@@ -114,7 +114,8 @@ class StatusTextTest {
                         do        n1: Free space
 
                         """)
-                .contains("\njobs      not known, because the code for this line has failed; the outrigger.health log has its error\n");
+                .contains(
+                        "\njobs      not known, because the code for this line has failed; the outrigger.health log has its error\n");
     }
 
     @Test

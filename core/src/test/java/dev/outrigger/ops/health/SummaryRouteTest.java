@@ -29,7 +29,9 @@ class SummaryRouteTest {
     @Test
     void aMemberWhoseMonitorHasStoppedTellsTheOthersNothing() {
         monitor.clock.advance(Duration.ofSeconds(11));
-        assertThatThrownBy(this::status).isInstanceOf(ProblemException.class).hasMessageContaining("no recent health report");
+        assertThatThrownBy(this::status)
+                .isInstanceOf(ProblemException.class)
+                .hasMessageContaining("no recent health report");
         monitor.runDueChecks();
         assertThat(status()).isEqualTo(200);
     }

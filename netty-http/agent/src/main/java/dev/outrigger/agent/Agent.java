@@ -50,7 +50,8 @@ final class Agent {
             String file = arguments.value("exporter-config").orElseThrow();
             // Refuses openTelemetry, for which this form exists.
             ConfiguredExporter.check(file, System.getenv(), line -> {});
-            throw new IllegalArgumentException("The agent's option names a file, but no port. Write [host:]port:file, as in 9404:" + file + ".");
+            throw new IllegalArgumentException(
+                    "The agent's option names a file, but no port. Write [host:]port:file, as in 9404:" + file + ".");
         }
         configureNetty();
         new Agent(AgentSettings.read(arguments, System.getenv()), arguments.areOfExporter()).start();
@@ -153,7 +154,7 @@ final class Agent {
         while (!sidecar.isDone()) {
             String obstacle = "Port " + address.getPort() + " of " + address.getHostString()
                     + " is in use. Stop what listens there, or give the agent another port. If this process is a"
-                            + " command-line tool, give the -javaagent option only to the server.";
+                    + " command-line tool, give the -javaagent option only to the server.";
             try {
                 if (bindError(address).isEmpty()) { // Much cheaper than a start that fails.
                     startUnlessPortInUse(builder);

@@ -61,8 +61,8 @@ final class Arguments {
             if (parts.length == 2 && values.putIfAbsent(name, parts[1]) != null) {
                 faults.add("The agent's option '" + name + "' is given twice. Give it once. " + COMMA_REMEDY);
             } else if (parts.length == 1 && !name.isEmpty()) {
-                faults.add("The agent's option '" + name + "' has no value. Write name=value, as in port=9180,node-id=n1. "
-                        + COMMA_REMEDY);
+                faults.add("The agent's option '" + name
+                        + "' has no value. Write name=value, as in port=9180,node-id=n1. " + COMMA_REMEDY);
             }
         }
     }

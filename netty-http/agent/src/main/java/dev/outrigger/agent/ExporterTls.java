@@ -171,9 +171,7 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
                                     + type
                                     + ". Convert such a store with 'keytool -importkeystore -deststoretype PKCS12'.");
                 }
-                throw keys.fault(
-                        "filename",
-                        "Cannot open the " + name + " " + file + ": " + whyNotOpened(e));
+                throw keys.fault("filename", "Cannot open the " + name + " " + file + ": " + whyNotOpened(e));
             }
         }
 

@@ -37,8 +37,8 @@ public final class Launcher {
             }
         } catch (SecurityException e) {
             // This may be a tool, so the process goes on.
-            System.err.println(PREFIX + "The agent has not started, because the security manager refuses it: " + e.getMessage()
-                    + ". Grant AllPermission to the agent's jar in the policy file.");
+            System.err.println(PREFIX + "The agent has not started, because the security manager refuses it: "
+                    + e.getMessage() + ". Grant AllPermission to the agent's jar in the policy file.");
         } catch (RuntimeException | LinkageError e) {
             // If this method threw, the JVM would abort, with a stack trace and perhaps a core dump.
             if (!arguments.areOfExporter() || e instanceof ExporterFileException) {
@@ -52,8 +52,9 @@ public final class Launcher {
     private static void requireNewJava() {
         String java = System.getProperty("java.specification.version").replaceFirst("^1\\.", "");
         if (Integer.parseInt(java) < LOWEST_JAVA) {
-            throw new IllegalStateException("The agent needs Java " + LOWEST_JAVA + " or newer, and this process runs on Java " + java
-                    + ". Use a newer Java, or remove the agent's -javaagent option.");
+            throw new IllegalStateException(
+                    "The agent needs Java " + LOWEST_JAVA + " or newer, and this process runs on Java " + java
+                            + ". Use a newer Java, or remove the agent's -javaagent option.");
         }
     }
 

@@ -61,7 +61,8 @@ final class StandardErrorLogger extends LegacyAbstractLogger implements LoggingE
             String format,
             Object @Nullable [] arguments,
             @Nullable Throwable cause) {
-        String message = MessageFormatter.basicArrayFormat(format, arguments) + (cause == null ? "" : " [" + cause + "]");
+        String message =
+                MessageFormatter.basicArrayFormat(format, arguments) + (cause == null ? "" : " [" + cause + "]");
         OUT.println(Launcher.PREFIX + Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + level + " " + message);
     }
 

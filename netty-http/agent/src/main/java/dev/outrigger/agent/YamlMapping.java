@@ -121,7 +121,8 @@ final class YamlMapping {
             if (!(item instanceof ScalarNode scalar)) {
                 throw document.fault(
                         YamlDocument.line(item),
-                        "The key '" + path + key + "' needs a list of texts. Put quotes around a text with ': ' in it.");
+                        "The key '" + path + key
+                                + "' needs a list of texts. Put quotes around a text with ': ' in it.");
             }
             texts.add(at(YamlDocument.line(item), () -> parser.apply(scalar.getValue())));
         }
@@ -220,7 +221,8 @@ final class YamlMapping {
 
     private YamlMapping child(String key, Node node, int start) {
         if (!(node instanceof MappingNode mapping)) {
-            throw document.fault(start, "The key '" + path + key + "' needs keys with values, and a space after each colon.");
+            throw document.fault(
+                    start, "The key '" + path + key + "' needs keys with values, and a space after each colon.");
         }
         return document.mapping(path + key + ".", start, YamlNodes.entries(mapping, document));
     }

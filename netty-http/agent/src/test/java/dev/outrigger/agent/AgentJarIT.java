@@ -242,7 +242,8 @@ class AgentJarIT {
         List<String> command = command("");
         command.add(1, "-Djava.security.manager");
 
-        assertThat(Running.toEnd(command, "").output()).contains("Grant AllPermission to the agent's jar", "the host runs");
+        assertThat(Running.toEnd(command, "").output())
+                .contains("Grant AllPermission to the agent's jar", "the host runs");
     }
 
     @Test

@@ -89,7 +89,8 @@ class ReleasedAgentTest {
         InetSocketAddress address = ConfiguredSidecar.address(read(""));
         facts.add("the default address is " + address.getHostString());
         facts.add("the default port is " + address.getPort());
-        List.of("9404:a.yml", "127.0.0.1:9404:a.yml", "[::1]:9404:a.yml", "a.yml").forEach(this::addExporterArgument);
+        List.of("9404:a.yml", "127.0.0.1:9404:a.yml", "[::1]:9404:a.yml", "a.yml")
+                .forEach(this::addExporterArgument);
 
         SETTINGS.assertKeptIn(facts, Releases.BEFORE_0_4);
         assertThat(AgentSettings.NAMES)
@@ -100,7 +101,8 @@ class ReleasedAgentTest {
     private void addExporterArgument(String argument) {
         Settings settings = read(argument);
         // Without a port in the argument, the exporter opens none.
-        for (String name : argument.contains(":") ? List.of("address", "port", "exporter-config") : List.of("exporter-config")) {
+        for (String name :
+                argument.contains(":") ? List.of("address", "port", "exporter-config") : List.of("exporter-config")) {
             String value = settings.read(name, "", text -> text).orElseThrow();
             facts.add("the argument " + argument + " sets " + name + " to " + value);
         }

@@ -83,7 +83,10 @@ class ReloadedRulesTest {
         write("rules:\n- pattern: (");
         assertThat(List.of(rules.get(), rules.get(), rules.get())).containsOnly(first);
         assertThat(rules.failures()).isEqualTo(3);
-        assertThat(log).singleElement().asString().contains("previous rules stay", "a.yml:2: ", "Unclosed group). Correct the file.");
+        assertThat(log)
+                .singleElement()
+                .asString()
+                .contains("previous rules stay", "a.yml:2: ", "Unclosed group). Correct the file.");
 
         write(named("b"));
         assertThat(RuleSeries.of(rules.get())).containsExactly("unknown b 5.0");

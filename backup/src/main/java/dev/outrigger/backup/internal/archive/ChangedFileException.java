@@ -8,7 +8,8 @@ public final class ChangedFileException extends TableException {
     private static final long serialVersionUID = 1L;
 
     ChangedFileException(String path, String what) {
-        super("The file " + quoted(path) + " " + what + ", its length in the snapshot. The application's developer must make sure that the files"
+        super("The file " + quoted(path) + " " + what
+                + ", its length in the snapshot. The application's developer must make sure that the files"
                 + " of a snapshot do not change until it is closed.");
     }
 }

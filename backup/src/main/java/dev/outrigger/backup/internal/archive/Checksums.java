@@ -72,8 +72,7 @@ final class Checksums {
             return of(
                     JsonReader.object(json, MAX_BYTES)
                             .optionalStrings(CRC32C)
-                            .orElseThrow(
-                                    () -> new IllegalArgumentException(CRC32C + " is missing")),
+                            .orElseThrow(() -> new IllegalArgumentException(CRC32C + " is missing")),
                     files);
         } catch (JsonFormatException | IllegalArgumentException e) {
             throw CorruptArchiveException.inEntry(ENTRY_NAME, e);
@@ -93,8 +92,7 @@ final class Checksums {
 
     private static int value(String text) {
         if (text.length() != DIGITS || !text.chars().allMatch(HexFormat::isHexDigit)) {
-            throw new IllegalArgumentException(
-                    "a checksum does not have " + DIGITS + " hexadecimal digits");
+            throw new IllegalArgumentException("a checksum does not have " + DIGITS + " hexadecimal digits");
         }
         return HexFormat.fromHexDigits(text);
     }

@@ -84,7 +84,9 @@ final class DirectoryDestination extends ArchiveDestination {
             return root.resolve(name);
         } catch (InvalidPathException e) {
             throw new TableException(
-                    "Cannot create the file " + TableException.quoted(name) + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", and try again.",
+                    "Cannot create the file " + TableException.quoted(name)
+                            + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8
+                            + ", and try again.",
                     e);
         }
     }

@@ -50,7 +50,7 @@ final class EntryNames {
     }
 
     private static IllegalArgumentException conflict(EntryName name) {
-        return new IllegalArgumentException(
-                "the path " + name + " is there twice, out of order, below another file, or reserved for the archive's own entries");
+        return new IllegalArgumentException("the path " + name
+                + " is there twice, out of order, below another file, or reserved for the archive's own entries");
     }
 }

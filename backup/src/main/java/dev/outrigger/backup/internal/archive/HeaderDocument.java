@@ -58,7 +58,9 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
     byte[] encode() {
         byte[] json = JsonWriter.object(this::write);
         if (json.length > maxBytes(files.size())) {
-            throw new IllegalArgumentException("The header of a shard with " + files.size() + " files has " + json.length + " bytes, more than the limit of " + maxBytes(files.size()) + ". The application's developer must shorten the description of the shard.");
+            throw new IllegalArgumentException("The header of a shard with " + files.size() + " files has "
+                    + json.length + " bytes, more than the limit of " + maxBytes(files.size())
+                    + ". The application's developer must shorten the description of the shard.");
         }
         return json;
     }

@@ -130,8 +130,7 @@ public final class ShardArchiveReader {
         }
         Optional<EntryName> missing = files.firstMissing();
         if (missing.isPresent()) {
-            throw new CorruptArchiveException(
-                    "the archive lacks the file " + missing.get());
+            throw new CorruptArchiveException("the archive lacks the file " + missing.get());
         }
         compare(found, readChecksums(entry.orElseThrow(ShardArchiveReader::noChecksums), files.size()), files);
     }
@@ -160,8 +159,8 @@ public final class ShardArchiveReader {
     /** Reads an entry of the archive's own. */
     private byte[] readMetadataEntry(TarEntry entry, int most) throws IOException, InterruptedException {
         if (entry.bytes() > most) {
-            throw new CorruptArchiveException(
-                    "the entry " + entry.name() + " of the archive has " + entry.bytes() + " bytes, more than the limit of " + most);
+            throw new CorruptArchiveException("the entry " + entry.name() + " of the archive has " + entry.bytes()
+                    + " bytes, more than the limit of " + most);
         }
         byte[] json = new byte[(int) entry.bytes()];
         transferControl.acquire(Math.min(json.length, buffer.length));
@@ -171,8 +170,7 @@ public final class ShardArchiveReader {
     }
 
     private static CorruptArchiveException noHeader() {
-        return new CorruptArchiveException(
-                "the archive does not begin with " + HeaderDocument.ENTRY_NAME);
+        return new CorruptArchiveException("the archive does not begin with " + HeaderDocument.ENTRY_NAME);
     }
 
     private static CorruptArchiveException noChecksums() {
@@ -196,7 +194,8 @@ public final class ShardArchiveReader {
     }
 
     private CorruptArchiveException otherNumberOfFiles() {
-        return new CorruptArchiveException("the archive lists " + listedFiles + " files instead of " + expected.entries());
+        return new CorruptArchiveException(
+                "the archive lists " + listedFiles + " files instead of " + expected.entries());
     }
 
     private void extract(TarEntry entry, ListedFiles files, Checksums found) throws IOException, InterruptedException {
@@ -206,12 +205,13 @@ public final class ShardArchiveReader {
         }
         OptionalInt position = files.find(entry.name()); // A listed name was validated already.
         if (position.isEmpty()) {
-            throw new CorruptArchiveException("the archive has the file " + parseName(entry.name()) + " twice, or does not list it");
+            throw new CorruptArchiveException(
+                    "the archive has the file " + parseName(entry.name()) + " twice, or does not list it");
         }
         ArchivedFile file = files.get(position.getAsInt());
         if (entry.bytes() != file.bytes()) {
-            throw new CorruptArchiveException(
-                    "the file " + file.name() + " in the archive has " + entry.bytes() + " bytes instead of " + file.bytes());
+            throw new CorruptArchiveException("the file " + file.name() + " in the archive has " + entry.bytes()
+                    + " bytes instead of " + file.bytes());
         }
         found.set(position.getAsInt(), copy(file));
     }

@@ -114,7 +114,10 @@ public final class ShardArchiveWriter {
                 names.add(new EntryName(file.path()));
             }
         } catch (IllegalArgumentException e) {
-            throw new TableException("A backup cannot store a file of the table: " + e.getMessage() + ". Rename the file, or have the application leave it out of backups.", e);
+            throw new TableException(
+                    "A backup cannot store a file of the table: " + e.getMessage()
+                            + ". Rename the file, or have the application leave it out of backups.",
+                    e);
         }
         return sorted;
     }

@@ -117,17 +117,19 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
 
     private ManifestTable write() throws IOException, InterruptedException, MemberFailedException {
         if (shards.isEmpty()) {
-            return ManifestTable.failed(table, "The cluster has no shards of this table. Check its name, and whether it has been dropped.");
+            return ManifestTable.failed(
+                    table, "The cluster has no shards of this table. Check its name, and whether it has been dropped.");
         }
         names = backup.lockNames(shards.stream().sorted().toList());
         attempt.control().phase("table " + table, 0, shards.size());
         new ShardAssignments(members, table, shards).run(this, attempt.control());
         if (!written.keySet().equals(shards)) {
-            throw new IllegalStateException("The members have written the shards " + written.keySet() + " instead of " + shards + ".");
+            throw new IllegalStateException(
+                    "The members have written the shards " + written.keySet() + " instead of " + shards + ".");
         }
         if (!shards(members, table).equals(shards)) {
             throw new MemberFailedException("The shards of the table have changed during the backup, as by a split."
-                + " Back it up again when the change has ended.");
+                    + " Back it up again when the change has ended.");
         }
         TableMetadata metadata = new TableMetadata(
                 table,
@@ -187,8 +189,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
         }
         for (WrittenShard shard : result.shards()) {
             if (written.putIfAbsent(shard.entry().id(), shard) != null) {
-                throw new IllegalStateException(
-                        "shard " + shard.entry().describe() + " was written twice");
+                throw new IllegalStateException("shard " + shard.entry().describe() + " was written twice");
             }
             description = result.table();
             attempt.writtenObjects().add(shard.stored());

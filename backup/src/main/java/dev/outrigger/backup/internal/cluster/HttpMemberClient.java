@@ -51,9 +51,9 @@ public final class HttpMemberClient implements MemberClient {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int MAX_ASKED_AT_ONCE = 32;
-    private static final Progress UNKNOWN = new Failed(
-            "It has lost the record of its job. Check that its state directory survives a restart, and"
-                + " repeat the request.");
+    private static final Progress UNKNOWN =
+            new Failed("It has lost the record of its job. Check that its state directory survives a restart, and"
+                    + " repeat the request.");
 
     private static final Progress CANCELED =
             new Failed("Its job was canceled on that member. Repeat the request if that was not intended.");
@@ -115,7 +115,7 @@ public final class HttpMemberClient implements MemberClient {
             throw refused(
                     member,
                     "Its sidecar has no route for backups (status 404)."
-                + " Check its address, and that all members have backups installed with the same admin prefix.");
+                            + " Check its address, and that all members have backups installed with the same admin prefix.");
         }
         if (isFinal(response.status())) {
             throw refused(member, response.error());
@@ -298,9 +298,8 @@ public final class HttpMemberClient implements MemberClient {
         Map<NodeAddress, URI> members = callHost(placement::members);
         URI url = members.get(member);
         if (url == null) {
-            throw new PeerException(
-                    "The host does not know the address of its sidecar."
-                + " Check that it is still a member of the cluster, and that ShardPlacement.members() names it.");
+            throw new PeerException("The host does not know the address of its sidecar."
+                    + " Check that it is still a member of the cluster, and that ShardPlacement.members() names it.");
         }
         try {
             return cluster.peerClient().send(url, adminPrefix + path, body);

@@ -40,9 +40,10 @@ final class LockFence {
     void requireLocked() throws IOException, BackupConflictException {
         Recipients own = repository.files().recipients();
         if (!own.equals(request.recipients())) {
-            throw new BackupConflictException("The members encrypt to different keys: this one has the recipients " + own
-                    + ", and the coordinator has " + request.recipients()
-                    + ". Give all members the same backup-recipients-file, and restart those that you change.");
+            throw new BackupConflictException(
+                    "The members encrypt to different keys: this one has the recipients " + own
+                            + ", and the coordinator has " + request.recipients()
+                            + ". Give all members the same backup-recipients-file, and restart those that you change.");
         }
         boolean isLocked = lock.matches(
                 repository,
@@ -53,9 +54,11 @@ final class LockFence {
                         && found.series().equals(request.series())
                         && found.tables().stream().anyMatch(this::namesRequestedFiles));
         if (!isLocked) {
-            throw new BackupConflictException("This member finds no lock file that lets it write table '" + request.table() + "' of backup '"
-                    + request.backup().clientId() + "'. Unless the backup has ended or was deleted, check that the location is the same storage on"
-                + " all members: one shared directory, or the same s3-endpoint.");
+            throw new BackupConflictException(
+                    "This member finds no lock file that lets it write table '" + request.table() + "' of backup '"
+                            + request.backup().clientId()
+                            + "'. Unless the backup has ended or was deleted, check that the location is the same storage on"
+                            + " all members: one shared directory, or the same s3-endpoint.");
         }
     }
 
@@ -75,8 +78,8 @@ final class LockFence {
             Optional<Manifest> decided = repository.manifests().read(request.backup());
             if (decided.isPresent() && repository.removal(JobControl.NONE).removeIfUnused(written, decided.get())) {
                 LOG.info("Backup {} does not need {} any more, so it is removed", request.backup(), written);
-                throw new BackupConflictException(
-                        "Backup '" + request.backup().clientId() + "' has ended without this member's files, so they are not needed. There is nothing to do.");
+                throw new BackupConflictException("Backup '" + request.backup().clientId()
+                        + "' has ended without this member's files, so they are not needed. There is nothing to do.");
             }
         } catch (BadManifestException e) {
             LOG.warn("File {} stays, because the manifest is unreadable and may name it", written, e);

@@ -52,7 +52,7 @@ public interface PeerClient {
         public String error() {
             if (status == 401) {
                 return "It does not accept the credentials of the coordinator (status 401)."
-                + " Check that the token in PeerCredentials is one that all members accept for writing.";
+                        + " Check that the token in PeerCredentials is one that all members accept for writing.";
             }
             try {
                 return Excerpt.of(json().optionalString("error").orElseGet(this::unexplained), MAX_ERROR_CHARS);

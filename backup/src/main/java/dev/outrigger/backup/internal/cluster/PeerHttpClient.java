@@ -103,8 +103,8 @@ public final class PeerHttpClient implements PeerClient {
             for (int n = response.read(piece); n >= 0; n = response.read(piece)) {
                 body.write(piece, 0, n);
                 if (body.size() > MAX_RESPONSE_BYTES) {
-                    throw new PeerException(
-                            "Its answer is too large, with more than " + MAX_RESPONSE_BYTES + " bytes. " + PeerException.CHECK_ADDRESS);
+                    throw new PeerException("Its answer is too large, with more than " + MAX_RESPONSE_BYTES + " bytes. "
+                            + PeerException.CHECK_ADDRESS);
                 }
                 if (System.nanoTime() > deadline) {
                     throw new SocketTimeoutException("the response of the peer takes too long");

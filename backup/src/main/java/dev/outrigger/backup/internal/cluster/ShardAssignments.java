@@ -40,9 +40,10 @@ final class ShardAssignments {
     private static final String SILENT =
             "Its sidecar has not answered in time. Check that the member is running and can be reached.";
 
-    private static final String OTHER_FILES = "The files that it has written are missing or different when the coordinator looks for them."
-                + " Check that the location is the same storage on all members: one shared directory, or the"
-                + " same s3-endpoint.";
+    private static final String OTHER_FILES =
+            "The files that it has written are missing or different when the coordinator looks for them."
+                    + " Check that the location is the same storage on all members: one shared directory, or the"
+                    + " same s3-endpoint.";
 
     private static final Duration NOT_LED_RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -150,7 +151,7 @@ final class ShardAssignments {
                         "Shard " + entry.getKey() + " of table " + table + " has had no leader for "
                                 + members.leaderDeadline().toSeconds()
                                 + " s. Check that the members which keep it are running and agree on a leader."
-                + " Then repeat the request.");
+                                + " Then repeat the request.");
             }
         }
     }
@@ -200,8 +201,8 @@ final class ShardAssignments {
                 work.progress(progress());
                 waitingMember()
                         .ifPresentOrElse(
-                                member -> control.waiting(
-                                        "The store of backups is unavailable to member " + member.value() + ". The log of that member has the cause."),
+                                member -> control.waiting("The store of backups is unavailable to member "
+                                        + member.value() + ". The log of that member has the cause."),
                                 control::resumed);
                 if (!isDone()) {
                     members.pause();

@@ -140,7 +140,8 @@ public record ShardBackupResult(
         /** @throws IllegalArgumentException if the values belong to different shards */
         public WrittenShard {
             if (entry.id() != description.id() || !entry.file().name().equals(stored.name())) {
-                throw new IllegalArgumentException("shard " + entry.id() + " has the description or the file of another shard");
+                throw new IllegalArgumentException(
+                        "shard " + entry.id() + " has the description or the file of another shard");
             }
         }
     }

@@ -80,7 +80,8 @@ public final class ShardTask implements TaskHandler {
                             : Repositories.describe(e),
                     e);
         } catch (Exception e) {
-            throw TaskFailure.terminal(JobAttempt.describe(e, "The work on table " + request.table() + " has failed"), e);
+            throw TaskFailure.terminal(
+                    JobAttempt.describe(e, "The work on table " + request.table() + " has failed"), e);
         } finally {
             shardHandler.releaseLease(request);
         }
@@ -137,17 +138,19 @@ public final class ShardTask implements TaskHandler {
             throw stop;
         }
         return TaskFailure.terminal(
-                shardHandler.isLeaseValid(request) ? "This member was shutting down. Repeat the request when it runs again."
+                shardHandler.isLeaseValid(request)
+                        ? "This member was shutting down. Repeat the request when it runs again."
                         : "This member has stopped its work, since it no longer heard from the coordinator."
-                + " Check that the coordinator is running and can reach this member.");
+                                + " Check that the coordinator is running and can reach this member.");
     }
 
     private static TaskResult result(ShardBackupResult result) throws TaskFailure {
         try {
             return TaskResult.of(result::writeTo);
         } catch (RuntimeException e) {
-            throw TaskFailure.terminal("The metadata of the table and its shards is too large to be sent to the coordinator."
-                + " The host must return less of it in TableDescription and ShardDescription.");
+            throw TaskFailure.terminal(
+                    "The metadata of the table and its shards is too large to be sent to the coordinator."
+                            + " The host must return less of it in TableDescription and ShardDescription.");
         }
     }
 }

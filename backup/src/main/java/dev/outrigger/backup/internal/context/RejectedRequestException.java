@@ -70,8 +70,10 @@ public final class RejectedRequestException extends Exception implements Expecte
     public static void requireProduct(Manifest backup, String product) throws RejectedRequestException {
         if (!backup.product().name().equals(product)) {
             throw new RejectedRequestException(
-                    Reason.UNUSABLE, "Backup '" + backup.id().clientId() + "' was made by the product '" + backup.product().name()
-                            + "', but this node is '" + product + "'. Choose a backup of this product, or check the location.");
+                    Reason.UNUSABLE,
+                    "Backup '" + backup.id().clientId() + "' was made by the product '"
+                            + backup.product().name() + "', but this node is '" + product
+                            + "'. Choose a backup of this product, or check the location.");
         }
     }
 

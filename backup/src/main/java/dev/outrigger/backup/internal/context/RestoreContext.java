@@ -85,7 +85,8 @@ public record RestoreContext(
             return ", or restore table by table: name fewer tables in table_names.";
         }
         return (largestTable < needed
-                        ? ". You can restore table by table with table_names, but the largest table alone needs " + ReadableUnits.size(largestTable)
+                        ? ". You can restore table by table with table_names, but the largest table alone needs "
+                                + ReadableUnits.size(largestTable)
                         : "")
                 + ". If a table to be replaced has a directory of its own, you can also stop the node, move that table to another volume,"
                 + " and start with backup-paused=true, which pauses schedules and retention.";

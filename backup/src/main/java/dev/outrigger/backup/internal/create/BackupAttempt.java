@@ -169,7 +169,10 @@ public final class BackupAttempt {
         try {
             lock.recordCompleted();
         } catch (IOException e) {
-            LOG.warn("Backup {} could not record its progress. After the restart, it writes the last tables again.", request.id(), e);
+            LOG.warn(
+                    "Backup {} could not record its progress. After the restart, it writes the last tables again.",
+                    request.id(),
+                    e);
         }
     }
 
@@ -192,7 +195,8 @@ public final class BackupAttempt {
         try {
             return repository.manifests().read(request.id());
         } catch (BadManifestException e) {
-            throw conflict(Sentences.join("a backup whose manifest cannot be read", e.finding(), "Choose another backup_id"));
+            throw conflict(
+                    Sentences.join("a backup whose manifest cannot be read", e.finding(), "Choose another backup_id"));
         }
     }
 
@@ -264,8 +268,7 @@ public final class BackupAttempt {
     }
 
     private BackupConflictException conflict(String owner) {
-        return new BackupConflictException(
-                "The id '" + request.id().clientId() + "' belongs to " + owner);
+        return new BackupConflictException("The id '" + request.id().clientId() + "' belongs to " + owner);
     }
 
     private static String describe(Manifest existing) {
@@ -297,7 +300,9 @@ public final class BackupAttempt {
     private ManifestTable asStored(ManifestTable table) {
         return table.error().isPresent() && repository.files().recipients().encrypt()
                 ? ManifestTable.failed(
-                        table.name(), "The reason is not stored in an encrypted backup. Job " + jobId + " and the log of node " + context.nodeId() + " have it.")
+                        table.name(),
+                        "The reason is not stored in an encrypted backup. Job " + jobId + " and the log of node "
+                                + context.nodeId() + " have it.")
                 : table;
     }
 
@@ -317,7 +322,8 @@ public final class BackupAttempt {
             // This writer may have written it. Then the files belong to a committed backup.
             throw new ExplainedException(
                     "A manifest with the id of this backup exists and cannot be read, so it is unknown whether"
-                + " the backup is committed. Verify that backup to learn why, and request a new one with another backup_id.", e);
+                            + " the backup is committed. Verify that backup to learn why, and request a new one with another backup_id.",
+                    e);
         }
     }
 

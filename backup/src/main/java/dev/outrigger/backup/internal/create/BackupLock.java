@@ -110,8 +110,10 @@ final class BackupLock {
                 : repository
                         .locks()
                         .heldBy(id, fresh.token())
-                        .orElseThrow(() -> new BackupConflictException(
-                                "Another job is writing a backup with the id '" + id.clientId() + "', or has left it unfinished. Wait for that job, or choose another backup_id."));
+                        .orElseThrow(
+                                () -> new BackupConflictException(
+                                        "Another job is writing a backup with the id '" + id.clientId()
+                                                + "', or has left it unfinished. Wait for that job, or choose another backup_id."));
         BackupLock lock = new BackupLock(repository, context, control, id, kept, held.takenOverBy(fresh), isNew);
         lock.reserved.retain(new HashSet<>(held.tables()));
         for (ManifestTable table : lock.completedTables()) {

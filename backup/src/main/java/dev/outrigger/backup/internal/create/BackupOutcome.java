@@ -28,8 +28,9 @@ public record BackupOutcome(
 
     /** Says why there is no backup, if the status is {@code failed}. */
     public String failure() {
-        return tables.isEmpty() ? "The node has no table, so there is no backup."
-                + " If it should have data, check its data directory, and that the volume is mounted."
+        return tables.isEmpty()
+                ? "The node has no table, so there is no backup."
+                        + " If it should have data, check its data directory, and that the volume is mounted."
                 : "No table could be backed up. The error of each table says why.";
     }
 

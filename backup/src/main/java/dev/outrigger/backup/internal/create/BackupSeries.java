@@ -100,15 +100,16 @@ final class BackupSeries {
                     attempt.context().parallelShards());
             if (damage.isPresent()) {
                 recordDamage(id.get(), damage.get().reason());
-                throw new BackupConflictException(
-                        WrittenObjects.describeLoss(
-                                Piece.namedBy(damage.get().reason()).map(Object::toString).orElse(damage.get().shard().file().name().value()),
-                                "was removed from or changed at"));
+                throw new BackupConflictException(WrittenObjects.describeLoss(
+                        Piece.namedBy(damage.get().reason())
+                                .map(Object::toString)
+                                .orElse(damage.get().shard().file().name().value()),
+                        "was removed from or changed at"));
             }
         } catch (ArchivedObjectsException e) {
             attempt.warn("The storage class of the backups cannot be read at once, so each incremental backup"
-                + " stores all data again. Set s3-storage-class to a class that needs no restore before"
-                + " reading, such as STANDARD_IA.");
+                    + " stores all data again. Set s3-storage-class to a class that needs no restore before"
+                    + " reading, such as STANDARD_IA.");
         }
         return filesLockedUntil.isEmpty()
                 ? filesLockedUntil
@@ -122,7 +123,10 @@ final class BackupSeries {
             new Sweep(context, repository, JobControl.NONE, ListReading.NEVER).run(series, Set.of());
         } catch (IOException e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("Some files of an unfinished incremental backup may remain (series {}). A later cleanup removes them.", series, e);
+            LOG.warn(
+                    "Some files of an unfinished incremental backup may remain (series {}). A later cleanup removes them.",
+                    series,
+                    e);
         }
     }
 }

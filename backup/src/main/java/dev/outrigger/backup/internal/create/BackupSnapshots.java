@@ -133,9 +133,9 @@ public final class BackupSnapshots implements AutoCloseable {
             throw e; // The next attempt can take them together.
         } catch (Exception | Error e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("The application could not take the snapshots of all tables together. Each table gets its own.", e);
-            addWarning(
-                    Sentences.join(
+            LOG.warn(
+                    "The application could not take the snapshots of all tables together. Each table gets its own.", e);
+            addWarning(Sentences.join(
                     "The tables of this backup are not of one moment",
                     TableException.explain("Their snapshots could not be taken together", e)));
             return;

@@ -90,7 +90,8 @@ final class BackupTables {
                 attempt.lock().recordIfDue(requested.size());
             } catch (StaleSnapshotException e) {
                 attempt.warn(Sentences.join(
-                        "Table " + table + " needed a second snapshot, which copies all files except unchanged immutable ones",
+                        "Table " + table
+                                + " needed a second snapshot, which copies all files except unchanged immutable ones",
                         String.valueOf(e.getMessage())));
                 // What was written stays until the backup is decided: a later attempt may have taken it over.
                 List<TableName> again = snapshots.retake(table, attempt.context());

@@ -69,9 +69,11 @@ public final class ClearTextGuard {
             return refusalOfAll;
         }
         return cause(request, repository, members, index)
-                .map(cause -> "The backup is refused, because this node has no public keys (recipients) to encrypt it, although " + cause + ". Start this node with its backup-recipients-file"
- + " (or the application's code: encryptTo). Only if everybody who can read the location may read the data, set"
-                + " backup-allow-clear (or the application's code: allowClear).");
+                .map(cause ->
+                        "The backup is refused, because this node has no public keys (recipients) to encrypt it, although "
+                                + cause + ". Start this node with its backup-recipients-file"
+                                + " (or the application's code: encryptTo). Only if everybody who can read the location may read the data, set"
+                                + " backup-allow-clear (or the application's code: allowClear).");
     }
 
     private Optional<String> cause(

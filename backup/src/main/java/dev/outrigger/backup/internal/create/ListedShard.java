@@ -49,7 +49,8 @@ public record ListedShard(ShardSnapshot snapshot, List<ShardFile> files) {
                         Comparator.comparingInt(shard -> shard.description().id()))
                 .toList();
         if (sorted.stream().map(shard -> shard.description().id()).distinct().count() != sorted.size()) {
-            throw new IllegalStateException("The application's snapshot of table " + table + " has a shard twice. Its developer must give each shard an id of its own.");
+            throw new IllegalStateException("The application's snapshot of table " + table
+                    + " has a shard twice. Its developer must give each shard an id of its own.");
         }
         return sorted;
     }

@@ -44,6 +44,7 @@ public interface TableWriter {
 
     /** Returns the error of a table that is requested and does not exist, or was dropped during the backup. */
     static String noSuchTable(TableName table) {
-        return "There is no table '" + table + "'. Check its name in table_names. If it was dropped, nothing needs doing.";
+        return "There is no table '" + table
+                + "'. Check its name in table_names. If it was dropped, nothing needs doing.";
     }
 }

@@ -10,6 +10,8 @@ final class TooManyShardsException extends TableException {
     private static final long serialVersionUID = 1L;
 
     TooManyShardsException(TableName table, int shards) {
-        super("The " + shards + " shards of table " + table + " do not fit into the manifest of this backup, which may have " + (ManifestCodec.MAX_BYTES >> 20) + " MiB. Back up fewer tables at once, with table_names.");
+        super("The " + shards + " shards of table " + table
+                + " do not fit into the manifest of this backup, which may have " + (ManifestCodec.MAX_BYTES >> 20)
+                + " MiB. Back up fewer tables at once, with table_names.");
     }
 }

@@ -39,7 +39,8 @@ public final class WrittenObjects {
             StoredObject file = files.get(i);
             Optional<StoredObject> now = found.get(i).map(Protection::object);
             if (!now.equals(Optional.of(file))) {
-                throw new BackupConflictException(describeLoss(file.name().value(), now.isEmpty() ? "was removed from" : "was changed at"));
+                throw new BackupConflictException(
+                        describeLoss(file.name().value(), now.isEmpty() ? "was removed from" : "was changed at"));
             }
         }
         List<Instant> dates = found.stream()

@@ -133,7 +133,8 @@ public final class BackupDeletion {
         return id -> () -> {
             if (damaged.isPresent()) {
                 throw new RejectedRequestException(
-                        Reason.CONFLICT, "Backup " + damaged.get() + " was found damaged meanwhile. The next cleanup decides again.");
+                        Reason.CONFLICT,
+                        "Backup " + damaged.get() + " was found damaged meanwhile. The next cleanup decides again.");
             }
             others.require(id, known);
         };

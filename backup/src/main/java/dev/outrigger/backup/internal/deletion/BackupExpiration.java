@@ -161,7 +161,8 @@ public final class BackupExpiration {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
                     Sentences.join(
-                            "Nothing is deleted, since the backups of writer " + selection.writer() + " cannot all be read",
+                            "Nothing is deleted, since the backups of writer " + selection.writer()
+                                    + " cannot all be read",
                             String.valueOf(e.getMessage()),
                             "If that manifest is lost for good, delete its backup first"));
         }

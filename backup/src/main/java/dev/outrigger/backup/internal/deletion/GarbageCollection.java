@@ -94,7 +94,8 @@ public final class GarbageCollection {
         if (found.lock().filter(this::isWrittenHere).isPresent()) {
             throw new RejectedRequestException(
                     Reason.CONFLICT,
-                    "Backup '" + id.clientId() + "' is still being written by a job of this node. Cancel that job instead.");
+                    "Backup '" + id.clientId()
+                            + "' is still being written by a job of this node. Cancel that job instead.");
         }
     }
 
@@ -248,14 +249,19 @@ public final class GarbageCollection {
                 return lock.lock().filter(GarbageCollection.this::isWrittenHere).isEmpty();
             }
             if (lock.lock().isEmpty()) {
-                report.leftAlone(lock.id(), "its lock is unreadable, so only a DELETE of the backup with unfinished=true removes them");
+                report.leftAlone(
+                        lock.id(),
+                        "its lock is unreadable, so only a DELETE of the backup with unfinished=true removes them");
                 return false;
             }
             Optional<LostWriter> lost = LostWriter.find(context, repository, jobs, lock);
             if (lost.isPresent()) {
                 String reason = lost.get().evidence() + ". " + lost.get().remedy();
                 report.leftAlone(lock.id(), reason);
-                LOG.warn("The files of the unfinished backup {} stay. {}", lock.id().clientId(), reason);
+                LOG.warn(
+                        "The files of the unfinished backup {} stay. {}",
+                        lock.id().clientId(),
+                        reason);
             }
             LockRecord owner = lock.lock().get();
             return owner.nodeId().equals(context.nodeId()) && jobs.apply(owner.jobId()) == WriterState.ENDED;

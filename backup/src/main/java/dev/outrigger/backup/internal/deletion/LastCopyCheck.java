@@ -65,7 +65,10 @@ final class LastCopyCheck {
                                 .read()
                         : List.of();
                 if (backups.stream().noneMatch(backup -> backup.id().equals(id))) {
-                    throw lastCopy(id, "it is unknown which other backups its writer has", "Check in the list of backups that another one has its tables");
+                    throw lastCopy(
+                            id,
+                            "it is unknown which other backups its writer has",
+                            "Check in the list of backups that another one has its tables");
                 }
                 require(id, backups);
             }
@@ -129,7 +132,9 @@ final class LastCopyCheck {
         List<TableName> last = backup.tables().stream()
                 .filter(table -> backup.isGood(table) && !kept.contains(table))
                 .toList();
-        return last.size() > 1 ? "In all, it has the last good copy of " + last.size() + " tables: " + ReadableUnits.names(last) : "";
+        return last.size() > 1
+                ? "In all, it has the last good copy of " + last.size() + " tables: " + ReadableUnits.names(last)
+                : "";
     }
 
     /** Tells whether a backup exists, and nobody deletes it. */

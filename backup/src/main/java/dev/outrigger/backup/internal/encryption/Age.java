@@ -62,7 +62,9 @@ final class Age {
         } catch (InvalidKeyException | IllegalArgumentException e) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("This JVM cannot decrypt backups: it lacks X25519 or ChaCha20-Poly1305. Use a JVM with its standard security providers.", e);
+            throw new IllegalStateException(
+                    "This JVM cannot decrypt backups: it lacks X25519 or ChaCha20-Poly1305. Use a JVM with its standard security providers.",
+                    e);
         }
     }
 

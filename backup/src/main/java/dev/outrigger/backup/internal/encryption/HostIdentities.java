@@ -141,16 +141,19 @@ public final class HostIdentities implements Supplier<Identities> {
                 .limit(MAX_CAUSES)
                 .reduce(failure, (outer, inner) -> inner);
         if (cause instanceof CharacterCodingException) {
-            return Identities.unusable(SUPPLIER + " has read bytes of another encoding, such as UTF-16. Save its file as UTF-8.");
+            return Identities.unusable(
+                    SUPPLIER + " has read bytes of another encoding, such as UTF-16. Save its file as UTF-8.");
         }
         if (cause instanceof AccessDeniedException denied) {
             return Identities.unusable(IoCause.DENIED.explain(SUPPLIER + " cannot read " + denied.getFile()));
         }
         if (failure instanceof UnusableFileException && !(cause instanceof NoSuchFileException)) {
-            return Identities.unusable(Sentences.join(SUPPLIER + " has failed", String.valueOf(failure.getMessage()))); // Never has any of the content.
+            return Identities.unusable(Sentences.join(
+                    SUPPLIER + " has failed", String.valueOf(failure.getMessage()))); // Never has any of the content.
         }
         LOG.debug("{} has thrown {}", SUPPLIER, cause.getClass().getName());
-        return Identities.absent(SUPPLIER + " has returned nothing, or has failed. Check the place from which it gets them.");
+        return Identities.absent(
+                SUPPLIER + " has returned nothing, or has failed. Check the place from which it gets them.");
     }
 
     /** Logs only changes, since the status page asks every few seconds. */

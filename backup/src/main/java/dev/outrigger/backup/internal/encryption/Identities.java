@@ -27,7 +27,7 @@ public final class Identities {
      * @throws IllegalArgumentException if it has no X25519 key, or a line that is neither a key nor a comment
      */
     public static Identities parse(String text) {
-        return parse(List.of(new KeyText("the private key",  text)));
+        return parse(List.of(new KeyText("the private key", text)));
     }
 
     /**

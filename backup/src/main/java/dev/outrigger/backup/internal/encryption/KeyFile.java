@@ -125,10 +125,14 @@ public final class KeyFile {
                 throw new PipeException("it is a pipe or device, which the node cannot read again for each use");
             }
             try (InputStream in = Files.newInputStream(path)) {
-                return new Content(name(), subject(),  readBounded(in));
+                return new Content(name(), subject(), readBounded(in));
             }
         } catch (IOException e) {
-            throw failure(isSurelyAPath() ? subject() : setting + " (its value is not shown, since it may be a key and no path)", e);
+            throw failure(
+                    isSurelyAPath()
+                            ? subject()
+                            : setting + " (its value is not shown, since it may be a key and no path)",
+                    e);
         }
     }
 

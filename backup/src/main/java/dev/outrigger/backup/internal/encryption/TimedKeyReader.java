@@ -58,9 +58,10 @@ public final class TimedKeyReader {
             await(thread);
         }
         if (!result.isDone()) {
-            throw new IOException("Cannot read " + file.subject() + ": there was no answer within " + timeout.toSeconds()
-                    + " s. Check whether its volume hangs"
-                    + (mayBePipe ? ", or the program that writes to the pipe does not close it." : "."));
+            throw new IOException(
+                    "Cannot read " + file.subject() + ": there was no answer within " + timeout.toSeconds()
+                            + " s. Check whether its volume hangs"
+                            + (mayBePipe ? ", or the program that writes to the pipe does not close it." : "."));
         }
         try {
             return result.join();

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 final class TypedIdentities {
 
     private static final String PREFIX = "AGE-SECRET-KEY-1";
-    private static final String REMEDY = "Give the private key exactly as 'age-keygen' has written it, in a line that begins with " + PREFIX + ".";
+    private static final String REMEDY =
+            "Give the private key exactly as 'age-keygen' has written it, in a line that begins with " + PREFIX + ".";
     private static final Pattern KEY = Pattern.compile(PREFIX + "[02-9AC-HJ-NP-Z]{58}");
     private static final Pattern OTHER_TYPE = Pattern.compile("AGE-(PLUGIN-|SECRET-KEY-[A-Z0-9]+-1)");
     private static final Pattern PEM = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----");

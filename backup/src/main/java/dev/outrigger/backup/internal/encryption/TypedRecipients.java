@@ -31,7 +31,7 @@ public record TypedRecipients(Recipients usable, List<String> notes) {
     public static TypedRecipients parse(String... texts) {
         return parse(
                 (texts.length == 0 ? Stream.of("") : Stream.of(texts))
-                        .map(text -> new KeyText("a recipient",  text))
+                        .map(text -> new KeyText("a recipient", text))
                         .toList(),
                 Recipients.KEY.asMatchPredicate());
     }
@@ -54,7 +54,7 @@ public record TypedRecipients(Recipients usable, List<String> notes) {
             // An empty variable must not cost a recipient unnoticed, and no recipient at all means a backup in clear.
             if (own.isEmpty()) {
                 throw skipped.isEmpty()
-                        ? text.refusal("it has no key",  REMEDY)
+                        ? text.refusal("it has no key", REMEDY)
                         : text.refusal(skipped.get(0), describe(skipped.get(0).text()), REMEDY);
             }
             keys.addAll(own);

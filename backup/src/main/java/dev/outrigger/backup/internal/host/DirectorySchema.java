@@ -83,7 +83,7 @@ public record DirectorySchema(
         } catch (JsonFormatException | IllegalArgumentException e) {
             throw new TableException(
                     "The backup lists the directories and modes of the table in a form that this version does"
-                + " not know. Restore it with the version that has written it, or restore another backup.",
+                            + " not know. Restore it with the version that has written it, or restore another backup.",
                     e);
         }
     }

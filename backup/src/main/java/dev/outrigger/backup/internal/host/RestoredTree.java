@@ -108,13 +108,16 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
         try {
             Path directory = table.resolve(name).normalize();
             if (!directory.startsWith(table)) {
-                throw new TableException("The backup lists the directory " + quoted(name) + ", which is outside its table. No node writes that, so restore another backup, and check"
-                + " who can write to the location.");
+                throw new TableException("The backup lists the directory " + quoted(name)
+                        + ", which is outside its table. No node writes that, so restore another backup, and check"
+                        + " who can write to the location.");
             }
             return directory;
         } catch (InvalidPathException e) {
             throw new TableException(
-                    "Cannot create the directory " + quoted(name) + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8 + ", and restore again.",
+                    "Cannot create the directory " + quoted(name)
+                            + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8
+                            + ", and restore again.",
                     e);
         }
     }

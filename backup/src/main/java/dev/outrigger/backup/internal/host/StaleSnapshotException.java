@@ -7,7 +7,8 @@ public final class StaleSnapshotException extends TableException {
 
     /** @param path of the file within its table */
     public StaleSnapshotException(String path) {
-        super("The file " + quoted(path) + " was changed while the backup read it. Stop any other process that writes to it."
+        super("The file " + quoted(path)
+                + " was changed while the backup read it. Stop any other process that writes to it."
                 + " If the engine overwrites it, the application's developer must name it with"
                 + " changedInPlace(), and not with appendOnly().");
     }

@@ -19,8 +19,9 @@ public class TableException extends IOException {
     public static final String SEE_LOG =
             "The node's log has the error. If it comes from the application's code, pass it on to its developer.";
 
-    private static final String WRONG_PATH = "a file or directory is missing, or is not of the right type. The node's log has its path."
-                + " If its volume is mounted and nobody has removed it, pass the error on to the application's developer.";
+    private static final String WRONG_PATH =
+            "a file or directory is missing, or is not of the right type. The node's log has its path."
+                    + " If its volume is mounted and nobody has removed it, pass the error on to the application's developer.";
 
     private static final long serialVersionUID = 1L;
     private static final int MAX_QUOTED_CHARS = 120;

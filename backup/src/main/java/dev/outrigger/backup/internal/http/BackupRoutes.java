@@ -112,7 +112,8 @@ public final class BackupRoutes {
         }
         SavedOutcome outcome = SavedOutcome.of(job);
         if (job.state() == TaskState.FAILED && outcome.isConflict()) {
-            throw Problem.of(409, job.lastError().orElse("The id of the backup is taken. Choose another one.")).asException();
+            throw Problem.of(409, job.lastError().orElse("The id of the backup is taken. Choose another one."))
+                    .asException();
         }
         byte[] document = outcome.document().map(text -> text.getBytes(UTF_8)).orElseGet(() -> failed(id, job));
         return Response.json(500, document);

@@ -28,14 +28,18 @@ public final class ErrorMapping {
     private static final Log LOG = Log.of("outrigger.backup");
 
     static final int RETRY_SECONDS = 5;
-    private static final Problem FULL = Problem.busy("Too many jobs are waiting on this node. Try again when some have ended, or cancel those that you do not need.", RETRY_SECONDS);
-    static final Problem DRAINING = Problem.busy("The node is draining, and starts no job. Send the request to another node, or end the drain.", RETRY_SECONDS);
-    static final Problem CLOSED = Problem.busy("The node is shutting down. Try again after its restart, or on another node.", RETRY_SECONDS);
+    private static final Problem FULL = Problem.busy(
+            "Too many jobs are waiting on this node. Try again when some have ended, or cancel those that you do not need.",
+            RETRY_SECONDS);
+    static final Problem DRAINING = Problem.busy(
+            "The node is draining, and starts no job. Send the request to another node, or end the drain.",
+            RETRY_SECONDS);
+    static final Problem CLOSED =
+            Problem.busy("The node is shutting down. Try again after its restart, or on another node.", RETRY_SECONDS);
 
-    private static final Problem STATE_FULL =
-            Problem.of(507, "The job cannot be recorded, since the node's state directory is full. That is the local directory in which the application lets it record jobs, and the node's log has its path. Free space on that disk, or enlarge it.");
-
-    
+    private static final Problem STATE_FULL = Problem.of(
+            507,
+            "The job cannot be recorded, since the node's state directory is full. That is the local directory in which the application lets it record jobs, and the node's log has its path. Free space on that disk, or enlarge it.");
 
     private static final String BY_HAND =
             "If you cannot add any, see \"A full location\" in the manual for the files that you may remove by hand.";
@@ -129,7 +133,8 @@ public final class ErrorMapping {
         LOG.warn("Request {}: the state directory cannot be used", request.requestId(), e);
         return e.reason() == TaskStoreException.Reason.FULL
                 ? STATE_FULL.asException()
-                : Problem.of(500, IoCause.of(e).explain("The node cannot use its state directory")).asException();
+                : Problem.of(500, IoCause.of(e).explain("The node cannot use its state directory"))
+                        .asException();
     }
 
     /** Parses a request. */

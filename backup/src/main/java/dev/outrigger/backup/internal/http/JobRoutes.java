@@ -50,8 +50,9 @@ public final class JobRoutes {
 
     private static final Log LOG = Log.of("outrigger.task");
 
-    static final Problem UNKNOWN = Problem.notFound("This node has no job with this id. Check the id, and ask the node that has accepted the job."
-                + " The records of old jobs are removed.");
+    static final Problem UNKNOWN = Problem.notFound(
+            "This node has no job with this id. Check the id, and ask the node that has accepted the job."
+                    + " The records of old jobs are removed.");
     private static final Problem BAD_CURSOR =
             Problem.badRequest("Query parameter cursor: expected what an answer gave as next");
     private static final Problem BAD_STATE =

@@ -61,8 +61,9 @@ public final class BackupService {
         byte[] request = request(unused, location, tables, rule);
         if (request.length > TaskRequest.MAX_PAYLOAD_BYTES) {
             throw new RejectedRequestException(
-                    Reason.MALFORMED, "The " + tables.size() + " names in table_names are too long for one job."
-                + " Name fewer tables, or leave out table_names to back up all.");
+                    Reason.MALFORMED,
+                    "The " + tables.size() + " names in table_names are too long for one job."
+                            + " Name fewer tables, or leave out table_names to back up all.");
         }
         requireTables(tables);
         return enqueue(request);
@@ -103,7 +104,7 @@ public final class BackupService {
                     Reason.CONFLICT,
                     "The location " + location + " is within table " + table.get()
                             + ", so a restore of that table would remove the backups."
-                + " Choose a location outside the tables, or make this one a root of its own in backup-roots.");
+                            + " Choose a location outside the tables, or make this one a root of its own in backup-roots.");
         }
     }
 
@@ -150,7 +151,8 @@ public final class BackupService {
             }
             return last.withUse(last.use() + 1);
         } catch (BadManifestException e) {
-            throw conflict(clientId, "exists already at this location, with an unreadable manifest. Choose another id.");
+            throw conflict(
+                    clientId, "exists already at this location, with an unreadable manifest. Choose another id.");
         }
     }
 

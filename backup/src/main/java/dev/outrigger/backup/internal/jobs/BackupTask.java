@@ -143,7 +143,9 @@ public final class BackupTask extends JobAttempt {
     /** Adds the error of the first table, since alerts and the list of jobs show only the error of the job. */
     private static String describeFailure(BackupOutcome outcome) {
         return outcome.tables().stream()
-                .flatMap(table -> table.error().stream().map(error -> withTableError("No table could be backed up, beginning with " + table.name(), error)))
+                .flatMap(table -> table.error().stream()
+                        .map(error ->
+                                withTableError("No table could be backed up, beginning with " + table.name(), error)))
                 .findFirst()
                 .orElse(outcome.failure());
     }

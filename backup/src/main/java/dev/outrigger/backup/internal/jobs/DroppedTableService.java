@@ -76,13 +76,15 @@ public final class DroppedTableService implements TaskHandler {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("The host cannot tell whether table {} exists", table, e);
             throw new RejectedRequestException(
-                    Reason.UNUSABLE, "The host cannot tell whether table '" + table + "' still exists, so it is not marked as dropped."
-                + " Look up the host's error in the log, and try again.");
+                    Reason.UNUSABLE,
+                    "The host cannot tell whether table '" + table + "' still exists, so it is not marked as dropped."
+                            + " Look up the host's error in the log, and try again.");
         }
         if (exists) {
             throw new RejectedRequestException(
-                    Reason.CONFLICT, "Table '" + table + "' still exists, so it cannot be marked as dropped."
-                + " Check the name, or send the request after the table has been dropped.");
+                    Reason.CONFLICT,
+                    "Table '" + table + "' still exists, so it cannot be marked as dropped."
+                            + " Check the name, or send the request after the table has been dropped.");
         }
     }
 
@@ -96,7 +98,8 @@ public final class DroppedTableService implements TaskHandler {
         try (BackupRepository repository = services.repositories().open(location)) {
             if (!DroppedTables.remove(repository, writer, List.of(table))) {
                 throw new RejectedRequestException(
-                        Reason.NOT_FOUND, "Table '" + table + "' is not marked as dropped for the writer '" + writer + "' at " + location
+                        Reason.NOT_FOUND,
+                        "Table '" + table + "' is not marked as dropped for the writer '" + writer + "' at " + location
                                 + ", so there is nothing to undo. Check the name, the writer and the location.");
             }
         }

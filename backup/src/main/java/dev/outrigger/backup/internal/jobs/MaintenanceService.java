@@ -139,8 +139,9 @@ public final class MaintenanceService {
             if (restores.isPlanned(restore)) { // Its job may have ended while a member still needs the backup.
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
-                        "Restore '" + restore + "' may still need the backup: a member has not finished it, or its plan cannot be read now."
-                + " Start the members that are down, or remove them from the cluster, and try again.");
+                        "Restore '" + restore
+                                + "' may still need the backup: a member has not finished it, or its plan cannot be read now."
+                                + " Start the members that are down, or remove them from the cluster, and try again.");
             }
             markers.remove(found.name());
         }
@@ -202,8 +203,9 @@ public final class MaintenanceService {
             if (!own && selection.writer().equals(services.backup().writer())) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
-                        "Nothing is deleted, since '" + selection.writer() + "' is the writer name of this node's own backups. Check the parameter writer."
-                + " Add own=true only if this node's backups are to be deleted for good.");
+                        "Nothing is deleted, since '" + selection.writer()
+                                + "' is the writer name of this node's own backups. Check the parameter writer."
+                                + " Add own=true only if this node's backups are to be deleted for good.");
             }
             BackupSelection existing = selection.withEnd(repository.index().next(selection.writer()));
             return submit(GcTask.TYPE, new Selected(location, existing, dryRun));

@@ -111,8 +111,9 @@ public final class RehearsalTask extends MaintenanceTask {
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING && !control.mayWait() && !control.isCanceled()) {
                 throw new RejectedRequestException(
-                        Reason.CONFLICT, "The test restore has waited too long for real restores, which have priority."
-                + " Repeat it when they have ended.");
+                        Reason.CONFLICT,
+                        "The test restore has waited too long for real restores, which have priority."
+                                + " Repeat it when they have ended.");
             }
             throw e;
         }
@@ -252,8 +253,9 @@ public final class RehearsalTask extends MaintenanceTask {
         if (!result.isFine()) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
-                    "Backup '" + backup.id().clientId() + "' is damaged: " + result.missing() + " of its files are missing, and "
-                            + result.corrupt() + " are corrupt. Make a new backup, and find out what has changed the files in the store.");
+                    "Backup '" + backup.id().clientId() + "' is damaged: " + result.missing()
+                            + " of its files are missing, and " + result.corrupt()
+                            + " are corrupt. Make a new backup, and find out what has changed the files in the store.");
         }
         return result(backup, BY_READING, 0);
     }

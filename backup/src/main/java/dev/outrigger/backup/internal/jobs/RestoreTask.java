@@ -156,7 +156,8 @@ public abstract class RestoreTask extends JobAttempt {
     /** Returns the failure of a canceled restore that cannot be settled. The queue would end it as canceled. */
     protected static TaskFailure canceledTooLate(String reason, Throwable cause) {
         return TaskFailure.terminal(
-                Sentences.join("The restore could not be canceled cleanly, so tables may still be restored", reason), cause);
+                Sentences.join("The restore could not be canceled cleanly, so tables may still be restored", reason),
+                cause);
     }
 
     private static String reason(Throwable failure) {
@@ -175,7 +176,7 @@ public abstract class RestoreTask extends JobAttempt {
                 .document()
                 .orElseThrow(() -> TaskFailure.terminal(
                         "The record of this restore's progress is gone or unreadable, so the job cannot continue."
-                + " Check the tables, and request the restore again.")));
+                                + " Check the tables, and request the restore again.")));
     }
 
     private static TaskResult result(String document) throws TaskFailure {

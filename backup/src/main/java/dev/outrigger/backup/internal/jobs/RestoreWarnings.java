@@ -40,7 +40,8 @@ public final class RestoreWarnings {
     /** Adds a warning, unless it is known. Called by the thread of the attempt. */
     public void add(String warning) {
         if (!warnings.contains(warning)
-                && warnings.add(warnings.size() < RestorePlanner.MAX_REMOVALS ? warning : "The log has more warnings.")) {
+                && warnings.add(
+                        warnings.size() < RestorePlanner.MAX_REMOVALS ? warning : "The log has more warnings.")) {
             control.save(new String(JsonWriter.object(this::write), UTF_8));
         }
     }

@@ -105,7 +105,8 @@ public final class VerifyTask extends MaintenanceTask {
         repository
                 .files()
                 .keyFault()
-                .ifPresent(fault -> warnings.add(Sentences.join("Nothing was decrypted, since the private keys are unusable", fault)));
+                .ifPresent(fault -> warnings.add(
+                        Sentences.join("Nothing was decrypted, since the private keys are unusable", fault)));
         results.stream()
                 .filter(result -> result.outcome() == Outcome.DAMAGED)
                 .limit(MAX_WARNED)

@@ -16,11 +16,13 @@ public final class BadManifestException extends Exception implements ExpectedFai
     public enum Kind {
         MALFORMED("Put back an intact copy of that file, or use another backup."),
         /** The reader has a key, and the manifest has no signature. */
-        UNSIGNED("Only if you are sure that it is older, set backup-accept-unsigned (or the application's code: acceptUnsigned), and restart."
-                + " The node then accepts forged backups too."),
+        UNSIGNED(
+                "Only if you are sure that it is older, set backup-accept-unsigned (or the application's code: acceptUnsigned), and restart."
+                        + " The node then accepts forged backups too."),
         /** The manifest was signed with another key, or was changed. */
-        WRONG_SIGNATURE("Check backup-signing-key-file, in which a final line break counts too."
-                + " Add an earlier key with backup-accept-signing-key-file (or the application's code: acceptSigningKey). Either change needs a restart."),
+        WRONG_SIGNATURE(
+                "Check backup-signing-key-file, in which a final line break counts too."
+                        + " Add an earlier key with backup-accept-signing-key-file (or the application's code: acceptSigningKey). Either change needs a restart."),
         /** Only a later version can read the manifest. */
         NEWER_FORMAT("Upgrade to the version that has made the backup."),
         /** The store returns other files, but not this one. Its failure has the remedy. */

@@ -47,8 +47,8 @@ public final class LockCodec {
     public byte[] encode(LockRecord lock) {
         byte[] document = signer.sign(document(lock));
         if (document.length > MAX_BYTES) {
-            throw new IllegalArgumentException("The backup has too many tables or shards: its lock file would have " + document.length
-                    + " bytes, and the limit is " + MAX_BYTES + ". Back up fewer tables at once.");
+            throw new IllegalArgumentException("The backup has too many tables or shards: its lock file would have "
+                    + document.length + " bytes, and the limit is " + MAX_BYTES + ". Back up fewer tables at once.");
         }
         return document;
     }
@@ -122,7 +122,8 @@ public final class LockCodec {
                     tables,
                     completed);
         } catch (JsonFormatException | IllegalArgumentException | ArithmeticException | DateTimeException e) {
-            throw new BadManifestException("The lock " + names.lock() + " is damaged (" + BadManifestException.detail(e) + ").");
+            throw new BadManifestException(
+                    "The lock " + names.lock() + " is damaged (" + BadManifestException.detail(e) + ").");
         }
     }
 }

@@ -107,8 +107,10 @@ public class ManifestSigner {
         }
         // A signature that is not at the very end fits no key, and accepting unsigned backups would not help.
         byte[] found = signature.orElse("").getBytes(US_ASCII);
-        if (signature.isEmpty() || Stream.concat(key.stream(), alsoAccepted.stream())
-                .noneMatch(accepted -> accepted.verify(document, document.length - SIGNATURE_MEMBER_BYTES, found))) {
+        if (signature.isEmpty()
+                || Stream.concat(key.stream(), alsoAccepted.stream())
+                        .noneMatch(accepted ->
+                                accepted.verify(document, document.length - SIGNATURE_MEMBER_BYTES, found))) {
             throw new BadManifestException(
                     Kind.WRONG_SIGNATURE,
                     "The signature of " + subject

@@ -45,8 +45,10 @@ public final class SigningKey {
         try {
             return of(file.bytes());
         } catch (IllegalArgumentException e) {
-            throw new UnusableFileException("Cannot use " + file.subject() + ": it has " + file.bytes().length + " bytes, but a signing key has at least "
-                            + MIN_BYTES + ". Give the file with the whole key. For a first key, use 'openssl rand -hex 32'.",
+            throw new UnusableFileException(
+                    "Cannot use " + file.subject() + ": it has " + file.bytes().length
+                            + " bytes, but a signing key has at least " + MIN_BYTES
+                            + ". Give the file with the whole key. For a first key, use 'openssl rand -hex 32'.",
                     e);
         }
     }

@@ -65,12 +65,15 @@ public record TableMetadata(TableName name, TableDescription description, List<S
     private void requireRoundTrip(byte[] document) {
         try {
             if (!decode(document, name).equals(new TableMetadata(name, stripped(), shards))) {
-                throw new IllegalArgumentException("The host's description of table " + name
-                        + " cannot be stored as it is. Make its schemas well-formed JSON, and its texts valid Unicode.");
+                throw new IllegalArgumentException(
+                        "The host's description of table " + name
+                                + " cannot be stored as it is. Make its schemas well-formed JSON, and its texts valid Unicode.");
             }
         } catch (BadManifestException e) {
-            throw new IllegalArgumentException("The host's description of table " + name + " cannot be stored, because " + e.getMessage()
-                    + ". Make it well-formed JSON of at most 16 MiB.", e);
+            throw new IllegalArgumentException(
+                    "The host's description of table " + name + " cannot be stored, because " + e.getMessage()
+                            + ". Make it well-formed JSON of at most 16 MiB.",
+                    e);
         }
     }
 
@@ -92,7 +95,8 @@ public record TableMetadata(TableName name, TableDescription description, List<S
         try {
             JsonObject json = JsonReader.object(document, MAX_BYTES, HOST_FIELDS);
             if (json.longValue("format_version") != FORMAT) {
-                throw new BadManifestException("the metadata of table " + name + " has a format that this version cannot read");
+                throw new BadManifestException(
+                        "the metadata of table " + name + " has a format that this version cannot read");
             }
             if (!json.string("name").equals(name.value())) {
                 throw new BadManifestException("the metadata of table " + name + " is that of another table");
@@ -104,7 +108,8 @@ public record TableMetadata(TableName name, TableDescription description, List<S
                     json.string("indexes"));
             return new TableMetadata(name, description, shards(json.object("shards")));
         } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new BadManifestException("the metadata of table " + name + " is malformed: " + BadManifestException.detail(e));
+            throw new BadManifestException(
+                    "the metadata of table " + name + " is malformed: " + BadManifestException.detail(e));
         }
     }
 

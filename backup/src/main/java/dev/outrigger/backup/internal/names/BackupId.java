@@ -42,7 +42,8 @@ public record BackupId(String value) implements Comparable<BackupId> {
     }
 
     private static IllegalArgumentException malformed(String value) {
-        return new IllegalArgumentException("backup_id: '" + value + "' (expected: 1 to 96 letters, digits, '.', '_' or '-', beginning with a letter or a"
+        return new IllegalArgumentException("backup_id: '" + value
+                + "' (expected: 1 to 96 letters, digits, '.', '_' or '-', beginning with a letter or a"
                 + " digit; no '..', not 'cluster' or '…-cluster')");
     }
 

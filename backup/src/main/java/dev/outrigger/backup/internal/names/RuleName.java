@@ -14,7 +14,8 @@ public record RuleName(String value) {
     /** @throws IllegalArgumentException if the name is malformed */
     public RuleName {
         if (!ALLOWED.matcher(value).matches()) {
-            throw new IllegalArgumentException("rule: '" + value + "' (expected: 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or a digit)");
+            throw new IllegalArgumentException("rule: '" + value
+                    + "' (expected: 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or a digit)");
         }
     }
 

@@ -14,7 +14,10 @@ public record WriterName(String value) {
         try {
             new TableName(value);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("writer: '" + value + "' (expected: 1 to 96 characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three)", e);
+            throw new IllegalArgumentException(
+                    "writer: '" + value
+                            + "' (expected: 1 to 96 characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three)",
+                    e);
         }
     }
 

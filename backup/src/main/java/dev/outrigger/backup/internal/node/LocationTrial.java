@@ -46,7 +46,8 @@ final class LocationTrial {
     private static final int MAX_DETAIL_CHARS = 1_000;
 
     /** Finds the failures that a node meets if it may only read. */
-    private static final Pattern DENIAL = Pattern.compile("AccessDenied(?!:)|explicitly denies|permission is denied|read-only");
+    private static final Pattern DENIAL =
+            Pattern.compile("AccessDenied(?!:)|explicitly denies|permission is denied|read-only");
 
     private final Location location;
     private final boolean onlyRead;
@@ -171,7 +172,10 @@ final class LocationTrial {
             Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
                     .limit(MAX_CAUSES)
                     .reduce((outer, inner) -> inner)
-                    .ifPresent(root -> LOG.info("The test of {} has failed with {}", location, Excerpt.of(root.toString(), MAX_DETAIL_CHARS)));
+                    .ifPresent(root -> LOG.info(
+                            "The test of {} has failed with {}",
+                            location,
+                            Excerpt.of(root.toString(), MAX_DETAIL_CHARS)));
         }
     }
 
@@ -213,13 +217,11 @@ final class LocationTrial {
                     : "The test of the location has failed unexpectedly. The log has the error.";
         }
         return !onlyRead && DENIAL.matcher(store.reason()).find()
-                ? Sentences.join(store.reason(), "If this node should only restore from there and never write, add the location to the setting backup-only-read instead")
+                ? Sentences.join(
+                        store.reason(),
+                        "If this node should only restore from there and never write, add the location to the setting backup-only-read instead")
                 : store.reason();
     }
-
-    
-
-    
 
     private synchronized boolean isNews(Finding finding) {
         return !closed && !last.equals(Optional.of(finding));

@@ -169,7 +169,8 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
         } else {
             LOG.warn("The job of restore {} has ended before all tables were settled; aborting the restore", restore);
             try {
-                job.abort("The job of the restore has ended before this table was in place. Request the restore again.");
+                job.abort(
+                        "The job of the restore has ended before this table was in place. Request the restore again.");
                 plans.remove(restore);
             } catch (UnknownTableStateException e) {
                 LOG.warn("Restore {} cannot be aborted now; the next start tries again", restore, e);

@@ -42,8 +42,10 @@ public final class StateDirectoryCheck implements HealthCheck {
     @Override
     public HealthResult check() {
         if (!Files.isDirectory(directory)) {
-            return HealthResult.unhealthy("No backup or restore can start, since the state directory " + directory + " is gone.")
-                    .withAction("Check that its volume is mounted, and find out what has removed it. Then restart the node, which creates it.");
+            return HealthResult.unhealthy(
+                            "No backup or restore can start, since the state directory " + directory + " is gone.")
+                    .withAction(
+                            "Check that its volume is mounted, and find out what has removed it. Then restart the node, which creates it.");
         }
         Path probe = directory.resolve(".probe");
         try {
@@ -58,7 +60,10 @@ public final class StateDirectoryCheck implements HealthCheck {
             IoCause cause = IoCause.of(e);
             return HealthResult.unhealthy("No backup or restore can start, since the state directory " + directory
                             + " cannot be written: " + cause.clause() + ".")
-                    .withAction(cause == IoCause.UNKNOWN ? "Check the disk, its free space and its permissions." : cause.remedy());
+                    .withAction(
+                            cause == IoCause.UNKNOWN
+                                    ? "Check the disk, its free space and its permissions."
+                                    : cause.remedy());
         }
     }
 

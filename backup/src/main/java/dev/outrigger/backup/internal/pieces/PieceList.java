@@ -175,9 +175,7 @@ public final class PieceList implements Closeable {
         try {
             piece = Piece.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new CorruptArchiveException(
-                    "file: " + file.name() + " has a malformed line",
-                    e);
+            throw new CorruptArchiveException("file: " + file.name() + " has a malformed line", e);
         }
         PieceName name = piece.name();
         if (!name.series().equals(expected.series())

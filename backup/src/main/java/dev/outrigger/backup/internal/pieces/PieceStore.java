@@ -239,8 +239,9 @@ public final class PieceStore {
     public static StoreException archived(SeriesId series, @Nullable Throwable cause) {
         return new StoreException(
                 StoreException.Kind.ARCHIVED,
-                "The store has moved files of this incremental backup to an archive (InvalidObjectState). Thaw the objects " + ObjectStore.PIECES + "/"
-                        + PieceName.prefix(series) + "* with RestoreObject, and try again when that is done.",
+                "The store has moved files of this incremental backup to an archive (InvalidObjectState). Thaw the objects "
+                        + ObjectStore.PIECES + "/" + PieceName.prefix(series)
+                        + "* with RestoreObject, and try again when that is done.",
                 "series " + series,
                 cause);
     }

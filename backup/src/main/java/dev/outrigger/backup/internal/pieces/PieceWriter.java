@@ -124,14 +124,17 @@ public final class PieceWriter implements Closeable {
             base.load(pieces, earlier.describe(), control);
         } catch (CorruptArchiveException e) {
             check.addDamage(String.valueOf(e.getMessage()));
-            control.log(Sentences.join("Shard " + earlier.describe() + " is sent in full, since its last backup is damaged",
+            control.log(Sentences.join(
+                    "Shard " + earlier.describe() + " is sent in full, since its last backup is damaged",
                     BackupFile.sentence(String.valueOf(e.getMessage()))));
         } catch (StoreException e) {
             if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
                 throw e;
             }
-            control.log(Sentences.join("Shard " + earlier.describe() + " is sent in full, since "
-                    + earlier.file().name() + " cannot be read", e.describe()));
+            control.log(Sentences.join(
+                    "Shard " + earlier.describe() + " is sent in full, since "
+                            + earlier.file().name() + " cannot be read",
+                    e.describe()));
         }
     }
 

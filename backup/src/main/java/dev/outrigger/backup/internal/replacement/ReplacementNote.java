@@ -99,9 +99,12 @@ public record ReplacementNote(
     String remedy() {
         List<BackupEntry> ofOwn =
                 backups.stream().filter(backup -> writer(backup).equals(own)).toList();
-        String withoutOne = unreadable > 0 ? "verify one of these backups to learn why the node cannot read them (often a wrong signing key), and then restore one" : CHOOSE;
+        String withoutOne = unreadable > 0
+                ? "verify one of these backups to learn why the node cannot read them (often a wrong signing key), and then restore one"
+                : CHOOSE;
         String restore = ofOwn.isEmpty() ? withoutOne : "restore its backup " + describe(ofOwn);
-        return "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest + ", which lets retention delete the older backups.";
+        return "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest
+                + ", which lets retention delete the older backups.";
     }
 
     /** Returns the notice as whole sentences. */

@@ -91,7 +91,8 @@ public final class ReplacementSearch {
         Optional<ReplacementState> state = replacement.stateOfNote();
         return searches.stream()
                 .filter(search -> state.isPresent() && !state.get().clear().contains(search.location))
-                .flatMap(search -> search.doubt.map(why -> Sentences.join("The location " + search.location + " " + why)).stream())
+                .flatMap(search ->
+                        search.doubt.map(why -> Sentences.join("The location " + search.location + " " + why)).stream())
                 .toList();
     }
 
@@ -225,7 +226,9 @@ public final class ReplacementSearch {
             if (failure instanceof IOException io) {
                 return ". " + Repositories.describe(io);
             }
-            return failure instanceof RejectedRequestException ? ". " + failure.getMessage() : ". The node tries again by itself.";
+            return failure instanceof RejectedRequestException
+                    ? ". " + failure.getMessage()
+                    : ". The node tries again by itself.";
         }
 
         private void settleToolRestores() throws IOException, RejectedRequestException {

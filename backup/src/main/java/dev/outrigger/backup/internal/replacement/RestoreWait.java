@@ -103,8 +103,7 @@ public final class RestoreWait {
             record(true, since);
             return Optional.empty();
         }
-        return Optional.of(
-                Sentences.join(
+        return Optional.of(Sentences.join(
                 "This node has a new state directory, and does not know yet whether it must restore a backup",
                 String.join(" ", unsearched)));
     }
@@ -125,7 +124,10 @@ public final class RestoreWait {
             }
             DurableFile.forceDirectory(file.toAbsolutePath().resolveSibling(""));
         } catch (IOException e) {
-            LOG.warn("{} cannot be changed, so the next start may not know whether to wait for a restore. Check the state directory.", file, e);
+            LOG.warn(
+                    "{} cannot be changed, so the next start may not know whether to wait for a restore. Check the state directory.",
+                    file,
+                    e);
         }
     }
 }

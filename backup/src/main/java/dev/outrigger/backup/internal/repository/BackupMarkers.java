@@ -131,9 +131,12 @@ public final class BackupMarkers {
         if (document.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(BackupMarker.decode(document.get())
-                .orElseThrow(() -> new ExplainedException("The file " + deletion.decision().file()
-                        + ", which records whether a backup is being deleted, is damaged. Check the store or its disk, and put back an intact copy.")));
+        return Optional.of(
+                BackupMarker.decode(document.get())
+                        .orElseThrow(
+                                () -> new ExplainedException(
+                                        "The file " + deletion.decision().file()
+                                                + ", which records whether a backup is being deleted, is damaged. Check the store or its disk, and put back an intact copy.")));
     }
 
     /** Returns the marker of a deletion, if it is decided that the deletion happens. */

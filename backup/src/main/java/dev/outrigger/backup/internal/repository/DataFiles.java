@@ -75,15 +75,17 @@ public final class DataFiles {
     private String describeMissingKey(Recipients recipients) {
         Identities keys = identities(recipients);
         if (keys.fault().isPresent()) {
-            return Sentences.join(keys.fault().get()) + " Until that is corrected, this node cannot restore or test the backup,"
+            return Sentences.join(keys.fault().get())
+                    + " Until that is corrected, this node cannot restore or test the backup,"
                     + " which needs the private key of " + String.join(" or ", recipients.keys()) + ".";
         }
         List<String> own = keys.recipients();
         return Sentences.join(
-                "This node cannot restore or test the backup, which is encrypted to " + String.join(" or ", recipients.keys())
-                        + ": it has " + (own.isEmpty() ? "no private key" : "only the private key of " + String.join(", ", own)),
+                "This node cannot restore or test the backup, which is encrypted to "
+                        + String.join(" or ", recipients.keys()) + ": it has "
+                        + (own.isEmpty() ? "no private key" : "only the private key of " + String.join(", ", own)),
                 "Put a private key that fits into its backup-identity-file (or the application's code: decryptWith)."
- + " A change in that file needs no restart",
+                        + " A change in that file needs no restart",
                 String.join(" ", keys.notes()));
     }
 

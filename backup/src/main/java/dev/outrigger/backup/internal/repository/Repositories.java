@@ -166,7 +166,8 @@ public final class Repositories implements BackupRepository.Opener {
         if (!capabilities.conditionalPut() && !unconditionalAllowed) {
             throw new RejectedRequestException(
                     Reason.UNSUPPORTED,
-                    "The store at " + repository.location() + " has no conditional writes. " + ConditionalPutUnsupportedException.REMEDY);
+                    "The store at " + repository.location() + " has no conditional writes. "
+                            + ConditionalPutUnsupportedException.REMEDY);
         }
         return capabilities;
     }

@@ -76,7 +76,8 @@ public final class StoredManifests {
             throw new BadManifestException(
                     BadManifestException.Kind.NOT_RETURNED,
                     Sentences.join(
-                            "The store does not return the manifest of backup " + id.clientId() + ", which may be intact",
+                            "The store does not return the manifest of backup " + id.clientId()
+                                    + ", which may be intact",
                             e.reason()));
         }
     }

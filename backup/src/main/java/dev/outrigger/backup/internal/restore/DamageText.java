@@ -18,7 +18,9 @@ final class DamageText {
 
     /** @param reason as a verification result stores it; may name a piece that the file lists */
     static String of(BackupId backup, BackupFile file, String reason) {
-        String subject = "The file " + Piece.namedBy(reason).map(Object::toString).orElse(file.name().value()) + " of backup " + backup.clientId();
+        String subject = "The file "
+                + Piece.namedBy(reason).map(Object::toString).orElse(file.name().value()) + " of backup "
+                + backup.clientId();
         if (reason.endsWith(CorruptArchiveException.LATER_VERSION)) {
             return subject + " has a newer format. Restore it with the version that has written it, or a later one.";
         }

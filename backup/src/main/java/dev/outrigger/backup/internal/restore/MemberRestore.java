@@ -124,7 +124,10 @@ public final class MemberRestore {
             context.priority().restoreBegins();
             Retries.Condition alone = giveWay(plan.orElseThrow(), control);
             try (alone) {
-                runOrFail(key, "Cannot download table " + key.table() + " to this node", () -> stage(plan.orElseThrow(), table.get(), local, control));
+                runOrFail(
+                        key,
+                        "Cannot download table " + key.table() + " to this node",
+                        () -> stage(plan.orElseThrow(), table.get(), local, control));
             } finally {
                 context.priority().restoreEnds();
             }
@@ -178,13 +181,17 @@ public final class MemberRestore {
     /** Copies the shards of a table from the manifest to a plan that lacks them. Otherwise those that are staged would count as all. */
     void addShards(RestorePlan plan, PlannedTable table) throws IOException {
         recordCommitted(plan, table); // Then the backup is not needed any more.
-        runOrFail(new Staging(plan.restore(), table.target()), "Cannot list the shards of table " + table.source(), () -> {
-            try (BackupRepository repository = repositories.open(plan.location())) {
-                ManifestTable source = source(plan, table, repository);
-                plans.update(
-                        plan.restore(), current -> current.with(table.target(), next -> next.withShardsOf(source)));
-            }
-        });
+        runOrFail(
+                new Staging(plan.restore(), table.target()),
+                "Cannot list the shards of table " + table.source(),
+                () -> {
+                    try (BackupRepository repository = repositories.open(plan.location())) {
+                        ManifestTable source = source(plan, table, repository);
+                        plans.update(
+                                plan.restore(),
+                                current -> current.with(table.target(), next -> next.withShardsOf(source)));
+                    }
+                });
     }
 
     /** Removes lost shards from the plan. Tells whether the table is still being staged. */
@@ -222,7 +229,9 @@ public final class MemberRestore {
                 .backup(plan.backup())
                 .filter(found -> found.token().equals(plan.token()))
                 .flatMap(found -> found.table(table.source()))
-                .orElseThrow(() -> new BadManifestException("Backup " + plan.backup().clientId() + " has been deleted or replaced since the restore began. Restore another backup."));
+                .orElseThrow(
+                        () -> new BadManifestException("Backup " + plan.backup().clientId()
+                                + " has been deleted or replaced since the restore began. Restore another backup."));
     }
 
     /** Returns the shards of this member that are not staged, or not recorded in the plan. */
@@ -283,7 +292,8 @@ public final class MemberRestore {
         Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
         if (table.isPresent() && table.get().state() == TableState.STAGED) {
             if (!wasCommitted(plan.orElseThrow(), table.get())) {
-                String what = "The application could not close table " + key.table() + ", or put its restored files in place and open them";
+                String what = "The application could not close table " + key.table()
+                        + ", or put its restored files in place and open them";
                 runOrFail(key, what, () -> {
                     RestorePlan current = plan.get();
                     if (!metadataCache.containsKey(
@@ -333,7 +343,11 @@ public final class MemberRestore {
             throw e;
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            LOG.warn("Restore {}: table {} was not put in place. The node tries once more.", plan.restore(), table.target(), e);
+            LOG.warn(
+                    "Restore {}: table {} was not put in place. The node tries once more.",
+                    plan.restore(),
+                    table.target(),
+                    e);
             try {
                 commit(staged);
             } catch (Exception again) {

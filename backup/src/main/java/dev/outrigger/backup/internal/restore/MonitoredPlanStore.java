@@ -107,7 +107,8 @@ public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
         try {
             return call.run();
         } catch (IOException e) {
-            boolean isInterrupt = e instanceof ClosedByInterruptException || e.getClass() == InterruptedIOException.class;
+            boolean isInterrupt =
+                    e instanceof ClosedByInterruptException || e.getClass() == InterruptedIOException.class;
             if (isInterrupt || e instanceof StoreException || store instanceof FilePlanStore) {
                 throw e;
             }

@@ -90,7 +90,10 @@ public final class RehearsalSpace {
         if (usable - needed < reserve) {
             throw new RejectedRequestException(
                     Reason.NO_SPACE,
-                    "There is too little space for a test restore of table " + table + ": it needs " + ReadableUnits.size(needed) + " beside a reserve of " + ReadableUnits.size(reserve) + ", and the volume of the data directory has " + ReadableUnits.size(usable) + " free. Free space there, or enlarge the volume.");
+                    "There is too little space for a test restore of table " + table + ": it needs "
+                            + ReadableUnits.size(needed) + " beside a reserve of " + ReadableUnits.size(reserve)
+                            + ", and the volume of the data directory has " + ReadableUnits.size(usable)
+                            + " free. Free space there, or enlarge the volume.");
         }
     }
 }

@@ -58,7 +58,8 @@ public final class RestoreJob {
 
     private RestorePlan plan() throws IOException {
         return plans.read(restore)
-                .orElseThrow(() -> new ExplainedException("The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
+                .orElseThrow(() -> new ExplainedException(
+                        "The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
     }
 
     /** Returns the tables that do not exist until this restore brings them back under their own names. */
@@ -127,8 +128,8 @@ public final class RestoreJob {
                 drop(key);
             }
             case FAILED -> {
-                control.log(
-                        Sentences.join("Table " + key.table() + " failed", settled.error().orElse("")));
+                control.log(Sentences.join(
+                        "Table " + key.table() + " failed", settled.error().orElse("")));
                 removeStaged(key);
             }
             case STAGING, STAGED, SKIPPED -> {}
@@ -141,7 +142,11 @@ public final class RestoreJob {
             context.target().drop(restore, key.table());
         } catch (Exception e) {
             // The table is live. The next start finds the rest, because it belongs to no plan.
-            LOG.warn("Restore {}: the replaced files of table {} could not be removed. The node tries again at its next start.", restore, key.table(), e);
+            LOG.warn(
+                    "Restore {}: the replaced files of table {} could not be removed. The node tries again at its next start.",
+                    restore,
+                    key.table(),
+                    e);
         }
     }
 
@@ -162,7 +167,11 @@ public final class RestoreJob {
         try {
             member.abort(key);
         } catch (Exception e) {
-            LOG.warn("Restore {}: the staged files of table {} could not be removed. The node tries again at its next start.", restore, key.table(), e);
+            LOG.warn(
+                    "Restore {}: the staged files of table {} could not be removed. The node tries again at its next start.",
+                    restore,
+                    key.table(),
+                    e);
         }
     }
 

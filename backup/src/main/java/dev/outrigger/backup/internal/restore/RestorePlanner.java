@@ -131,12 +131,13 @@ public final class RestorePlanner {
         if (removals.size() > MAX_REMOVALS) {
             warnings.add(removals.size()
                     + " tables in all have files that backups leave out, and that a restore removes."
-                + " A dry run with table_names names those of a table.");
+                    + " A dry run with table_names names those of a table.");
         }
         uncheckedPieces.ifPresent(warnings::add);
         if (VerificationName.anyDamaged(repository.verifications().of(plan.backup()))) {
-            warnings.add("Backup " + plan.backup().clientId() + " is listed as damaged, so some of its tables may not be restored."
-                + " If one fails, restore it from another backup.");
+            warnings.add("Backup " + plan.backup().clientId()
+                    + " is listed as damaged, so some of its tables may not be restored."
+                    + " If one fails, restore it from another backup.");
         }
         return warnings;
     }
@@ -201,7 +202,8 @@ public final class RestorePlanner {
         for (TableName name : request.renamed().keySet()) {
             if (sources.stream().noneMatch(source -> source.name().equals(name))) {
                 throw new RejectedRequestException(
-                        Reason.MALFORMED, "rename: '" + name + "' (expected: a table of the backup that this request restores)");
+                        Reason.MALFORMED,
+                        "rename: '" + name + "' (expected: a table of the backup that this request restores)");
             }
         }
     }
@@ -221,7 +223,8 @@ public final class RestorePlanner {
             if (busy.contains(target)) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
-                        "Another restore of table '" + target + "' is still running. Wait for that restore, or cancel its job.");
+                        "Another restore of table '" + target
+                                + "' is still running. Wait for that restore, or cancel its job.");
             }
 
             Optional<String> noTable = withBackup.filter(target::equals).map(table -> "it holds this backup");
@@ -233,7 +236,10 @@ public final class RestorePlanner {
                 requireRestorable(target);
             }
             PlannedTable planned = PlannedTable.of(source.name(), target, state, source.shardIds(), source.rawBytes());
-            tables.add(noTable.map(why -> planned.skipped("The directory of this name is no table on this node, and stays as it is: " + why + ". If you need its data, restore the table under another name, with rename in the request."))
+            tables.add(noTable.map(
+                            why -> planned.skipped(
+                                    "The directory of this name is no table on this node, and stays as it is: " + why
+                                            + ". If you need its data, restore the table under another name, with rename in the request."))
                     .orElse(planned));
         }
         return tables;
@@ -274,7 +280,9 @@ public final class RestorePlanner {
             }
         }
         return "Nothing was restored"
-                + (existing.size() > 1 ? ", since " + existing.size() + " of the tables exist: " + ReadableUnits.names(existing) : "");
+                + (existing.size() > 1
+                        ? ", since " + existing.size() + " of the tables exist: " + ReadableUnits.names(existing)
+                        : "");
     }
 
     /** Returns the tables of all running restores. An unreadable plan is never run, so it causes no conflict. */

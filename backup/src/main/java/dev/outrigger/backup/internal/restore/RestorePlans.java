@@ -61,8 +61,11 @@ public final class RestorePlans {
         try {
             return Optional.of(RestorePlan.decode(stored.content()));
         } catch (RuntimeException e) {
-            LOG.error("The plan of restore {} is damaged or from a later version, so that restore does not continue."
-                + " Request the restore again if a table is missing, and then delete the old plan.", stored.restore(), e);
+            LOG.error(
+                    "The plan of restore {} is damaged or from a later version, so that restore does not continue."
+                            + " Request the restore again if a table is missing, and then delete the old plan.",
+                    stored.restore(),
+                    e);
             return Optional.empty();
         }
     }
@@ -70,7 +73,8 @@ public final class RestorePlans {
     /** Stores a new plan, so that the restore continues after a restart. */
     public void create(RestorePlan plan) throws IOException {
         if (store.write(plan.restore(), PlanStore.ABSENT, plan.encode()).isEmpty()) {
-            throw new ExplainedException("The plan store already has a plan with the id of this new restore. Repeat the request.");
+            throw new ExplainedException(
+                    "The plan store already has a plan with the id of this new restore. Repeat the request.");
         }
     }
 
@@ -106,7 +110,8 @@ public final class RestorePlans {
                 return Optional.of(next);
             }
         }
-        throw new ExplainedException("The plan store has rejected " + MAX_ATTEMPTS + " changes of restore " + restore + " in a row. If this goes on, the application's developer must check the versions in its PlanStore.");
+        throw new ExplainedException("The plan store has rejected " + MAX_ATTEMPTS + " changes of restore " + restore
+                + " in a row. If this goes on, the application's developer must check the versions in its PlanStore.");
     }
 
     /**

@@ -57,7 +57,9 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
     private static TableException unwritten(Path directory, FileSystemException failure) {
         String file = String.valueOf(failure.getFile());
         String prefix = directory + "/";
-        String what = file.startsWith(prefix) ? "the file " + TableException.quoted(file.substring(prefix.length())) : "the files";
+        String what = file.startsWith(prefix)
+                ? "the file " + TableException.quoted(file.substring(prefix.length()))
+                : "the files";
         return TableException.ofDisk("Cannot write " + what + " of the restored table to the data directory", failure);
     }
 

@@ -83,8 +83,7 @@ public final class TableRehearsal {
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
             LOG.warn("Test restore {}: table {} could not be restored beside the live tables", id, table.name(), e);
-            throw failed(
-                    TableException.explain("It could not be written or opened beside the live tables", e));
+            throw failed(TableException.explain("It could not be written or opened beside the live tables", e));
         } finally {
             remove(table.name());
             context.priority().rehearsalEnds();
@@ -124,17 +123,19 @@ public final class TableRehearsal {
                             source.name(),
                             fingerprint.orElse("none"),
                             shard.fingerprint().get());
-                    throw failed("The files of shard " + shard.id() + " are intact, but the application finds other content in them than at the backup."
-                + " The node's log has both fingerprints."
-                + " The application's developer must check that snapshots are complete, and that the"
-                + " fingerprint depends only on the data.");
+                    throw failed("The files of shard " + shard.id()
+                            + " are intact, but the application finds other content in them than at the backup."
+                            + " The node's log has both fingerprints."
+                            + " The application's developer must check that snapshots are complete, and that the"
+                            + " fingerprint depends only on the data.");
                 }
             }
         }
     }
 
     private RejectedRequestException failed(String reason) {
-        return new RejectedRequestException(Reason.UNUSABLE, Sentences.join("Table " + source.name() + " has failed the test restore", reason));
+        return new RejectedRequestException(
+                Reason.UNUSABLE, Sentences.join("Table " + source.name() + " has failed the test restore", reason));
     }
 
     private void remove(TableName table) {

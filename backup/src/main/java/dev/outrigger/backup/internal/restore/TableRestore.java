@@ -120,9 +120,9 @@ public final class TableRestore {
             shards.add(new StagedShard(shard, stagingDirectory(shard.id())));
         }
         if (shards.stream().map(StagedShard::directory).distinct().count() != shards.size()) {
-            throw new IllegalStateException(
-                    "Two shards of table " + target + " have the same staging directory. The application's developer must make"
-                + " RestoreTarget.stage() return one for each.");
+            throw new IllegalStateException("Two shards of table " + target
+                    + " have the same staging directory. The application's developer must make"
+                    + " RestoreTarget.stage() return one for each.");
         }
         return shards;
     }

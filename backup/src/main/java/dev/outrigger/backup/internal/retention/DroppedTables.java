@@ -119,7 +119,9 @@ public final class DroppedTables {
         List<BackupId> copies = backups.copies(table);
         if (copies.isEmpty()) {
             throw new RejectedRequestException(
-                    Reason.NOT_FOUND, "No backup of writer " + writer + " has a table '" + table + "'. Check table, writer and location against the list of backups.");
+                    Reason.NOT_FOUND,
+                    "No backup of writer " + writer + " has a table '" + table
+                            + "'. Check table, writer and location against the list of backups.");
         }
         check.run();
         if (isNew) {

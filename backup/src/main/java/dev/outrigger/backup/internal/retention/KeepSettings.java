@@ -71,8 +71,10 @@ public record KeepSettings(
                 // The values of the other process must reach the next generation too.
             }
         }
-        throw new StoreException(StoreException.Kind.WAIT, "Other nodes keep changing the keep settings that are recorded at " + repository.location()
-                + ". Give all nodes of writer " + writer + " the same backup-keep settings.");
+        throw new StoreException(
+                StoreException.Kind.WAIT,
+                "Other nodes keep changing the keep settings that are recorded at " + repository.location()
+                        + ". Give all nodes of writer " + writer + " the same backup-keep settings.");
     }
 
     private Map<KeepSetting, String> valuesAfter(KeepRecord last) {

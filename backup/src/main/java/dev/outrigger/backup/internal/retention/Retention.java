@@ -150,7 +150,8 @@ public final class Retention {
                             .orElse(""));
         }
         if (newerGood < rule.newerBackups()) {
-            return new Keep("newer good backups of retention rule " + rule.name() + ": " + newerGood + " of the " + rule.newerBackups() + " that it keeps");
+            return new Keep("newer good backups of retention rule " + rule.name() + ": " + newerGood + " of the "
+                    + rule.newerBackups() + " that it keeps");
         }
         return lastCopy.<RetentionDecision>map(Keep::new).orElseGet(() -> new Delete(rule));
     }

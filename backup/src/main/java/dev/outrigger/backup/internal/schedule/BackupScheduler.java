@@ -49,7 +49,7 @@ public class BackupScheduler implements TaskHandler {
     public static final String TYPE = "schedule";
 
     private static final String IF_LATE = "The node was down or busy, and runs the job at its next planned time."
-                + " To allow a later start, raise backup-latest-delay.";
+            + " To allow a later start, raise backup-latest-delay.";
 
     private static final Log LOG = Log.of("outrigger.backup");
     /** Clocks differ by less than this without being wrong: those of a cluster's members, or the wall clock and the monotonic one. */
@@ -142,12 +142,14 @@ public class BackupScheduler implements TaskHandler {
     @Override
     public final TaskResult run(TaskContext context) throws TaskFailure {
         PlannedRun run = PlannedRun.of(context.task())
-                .orElseThrow(() -> TaskFailure.terminal("This version does not know this kind of scheduled job, which another version has planned."
-                + " The node plans its own jobs, so there is nothing to do."));
+                .orElseThrow(() -> TaskFailure.terminal(
+                        "This version does not know this kind of scheduled job, which another version has planned."
+                                + " The node plans its own jobs, so there is nothing to do."));
         ScheduledJob job = run.job();
         Optional<JobTimetable> timing = timing(job);
         if (policies.paused() && EndedBackup.isRetriedRun(context.task())) {
-            throw TaskFailure.terminal("The job was not run, since " + policies.describePause() + ". Retry it after the pause.");
+            throw TaskFailure.terminal(
+                    "The job was not run, since " + policies.describePause() + ". Retry it after the pause.");
         }
         if (timing.isEmpty()) {
             return TaskResult.none(); // The policy was removed or paused.
@@ -184,8 +186,10 @@ public class BackupScheduler implements TaskHandler {
             if (!context.mayWait()) {
                 recordFailure(run.job(), now);
             }
-            throw TaskFailure.waiting("The scheduled job cannot begin, since the cluster's shared state (PlanStore) does not answer."
-                + " Check that a majority of the members is running and can reach each other.", e);
+            throw TaskFailure.waiting(
+                    "The scheduled job cannot begin, since the cluster's shared state (PlanStore) does not answer."
+                            + " Check that a majority of the members is running and can reach each other.",
+                    e);
         } finally {
             planner.planAfter(run.job(), timing, ofAnother.orElse(planned));
         }

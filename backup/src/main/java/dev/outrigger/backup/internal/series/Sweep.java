@@ -99,7 +99,8 @@ public final class Sweep {
             if (!e.isPermanent()) {
                 throw e;
             }
-            control.log(Sentences.join("No unused file is removed from pieces/, since it cannot be listed", e.describe()));
+            control.log(
+                    Sentences.join("No unused file is removed from pieces/, since it cannot be listed", e.describe()));
         }
         run(all, deleted);
     }
@@ -203,9 +204,7 @@ public final class Sweep {
             used.add(member, decided.get());
             return true;
         } catch (BadManifestException e) {
-            logStop(
-                    member,
-                    "has a manifest that this node cannot read; verify that backup to learn why");
+            logStop(member, "has a manifest that this node cannot read; verify that backup to learn why");
             return false;
         }
     }

@@ -99,8 +99,10 @@ public final class DocumentStore<D> implements AutoCloseable {
         Path absolute = directory.toAbsolutePath();
         DurableFile.createDirectories(absolute);
         LockFile lock = LockFile.tryLock(absolute.resolve(".lock"))
-                .orElseThrow(() -> new LockedException("The " + format.name + " " + absolute
-                        + " is in use by another process, or by another node in this one. Stop that one, or give each node its own state directory."));
+                .orElseThrow(
+                        () -> new LockedException(
+                                "The " + format.name + " " + absolute
+                                        + " is in use by another process, or by another node in this one. Stop that one, or give each node its own state directory."));
         DocumentStore<D> store = new DocumentStore<>(absolute, format, lock);
         try {
             store.readAll();
@@ -150,7 +152,10 @@ public final class DocumentStore<D> implements AutoCloseable {
             LOG.error(
                     "The {} has a damaged record {} ({}). The node has renamed it to {}, and goes on without it."
                             + " Check the disk, and request that job again if you still need it.",
-                    format.name, id, e.getMessage(), quarantined.getFileName());
+                    format.name,
+                    id,
+                    e.getMessage(),
+                    quarantined.getFileName());
         }
     }
 

@@ -41,7 +41,8 @@ public final class FileTaskStore implements TaskStore {
         } catch (DocumentStore.LockedException e) {
             throw new TaskStoreException(Reason.LOCKED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new TaskStoreException(Reason.UNREADABLE, IoCause.of(e).explain("Cannot open the records of jobs in " + directory), e);
+            throw new TaskStoreException(
+                    Reason.UNREADABLE, IoCause.of(e).explain("Cannot open the records of jobs in " + directory), e);
         }
     }
 

@@ -128,7 +128,8 @@ public final class TaskQueue implements AutoCloseable {
      */
     public void start() {
         if (closed.get() || !started.compareAndSet(false, true)) {
-            throw new IllegalStateException("The queue of jobs has been started or closed already. Start it only once.");
+            throw new IllegalStateException(
+                    "The queue of jobs has been started or closed already. Start it only once.");
         }
         if (!manualTicks) {
             timer.start();
@@ -158,7 +159,9 @@ public final class TaskQueue implements AutoCloseable {
         }
         if (index.counts().getOrDefault(TaskState.PENDING, 0) >= maxPending) {
             throw new TaskRefusedException(
-                    Reason.FULL, "The node takes no further job, since " + maxPending + " are pending. Try again when some have ended.");
+                    Reason.FULL,
+                    "The node takes no further job, since " + maxPending
+                            + " are pending. Try again when some have ended.");
         }
     }
 
@@ -212,7 +215,8 @@ public final class TaskQueue implements AutoCloseable {
                         ? Optional.empty()
                         : Optional.of(TaskTransitions.cancelRequested(current, now));
             case CANCELED -> Optional.empty();
-            case COMPLETED, FAILED -> throw new TaskConflictException(current.state(), "It has ended, so there is nothing to cancel.");
+            case COMPLETED, FAILED ->
+                throw new TaskConflictException(current.state(), "It has ended, so there is nothing to cancel.");
         });
         workers.cancel(id);
         timer.wake();
@@ -244,7 +248,8 @@ public final class TaskQueue implements AutoCloseable {
                         yield Optional.of(TaskTransitions.retried(current, savedOnRetry.apply(current), now));
                     }
                     case PENDING, RUNNING, COMPLETED ->
-                        throw new TaskConflictException(current.state(), "Only a job that has failed or was canceled can be retried.");
+                        throw new TaskConflictException(
+                                current.state(), "Only a job that has failed or was canceled can be retried.");
                 })
                 .orElseThrow();
         timer.wake();
@@ -365,8 +370,7 @@ public final class TaskQueue implements AutoCloseable {
 
         @Override
         public void onEnd() {
-            future.completeExceptionally(
-                    new TaskRefusedException(Reason.CLOSED, CLOSED));
+            future.completeExceptionally(new TaskRefusedException(Reason.CLOSED, CLOSED));
         }
     }
 }

@@ -22,9 +22,11 @@ final class TaskRunner {
     private static final Log LOG = Log.of("outrigger.task");
 
     /** Shown instead of the message of an unexpected exception, which may contain class names, paths or secrets. */
-    private static final String UNEXPECTED = "The job has failed with an unexpected error. Search the log of this node for the id of the job.";
+    private static final String UNEXPECTED =
+            "The job has failed with an unexpected error. Search the log of this node for the id of the job.";
 
-    private static final String NO_MEMORY = "This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.";
+    private static final String NO_MEMORY =
+            "This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.";
 
     private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=\\.) ");
 

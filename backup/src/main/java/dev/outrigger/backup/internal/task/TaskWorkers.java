@@ -30,10 +30,11 @@ final class TaskWorkers {
 
     /** The error of a task that was running at each crash of the process: it may be the cause, so it is not started again. */
     private static final String PROCESS_DIED = "The process has ended during each attempt at this job."
-                + " Find out why it has crashed or was killed, for example for lack of memory. Then request the job again.";
+            + " Find out why it has crashed or was killed, for example for lack of memory. Then request the job again.";
 
-    private static final String NO_HANDLER = "This node does not know this type of job, which another version of the host has recorded."
-                + " Retry the job with that version, if you still need it.";
+    private static final String NO_HANDLER =
+            "This node does not know this type of job, which another version of the host has recorded."
+                    + " Retry the job with that version, if you still need it.";
 
     private static final Comparator<Task> ORDER =
             Comparator.comparingInt(Task::priority).thenComparing(Task::due).thenComparing(Task::id);
@@ -141,10 +142,7 @@ final class TaskWorkers {
             claimed = index.update(
                     task.id(), current -> isClaimable(current) ? Optional.of(claim(current, now)) : Optional.empty());
         } catch (TaskStoreException e) {
-            LOG.error(
-                    "No job can be started now. The node tries again in {} s",
-                    FAILURE_DELAY.toSeconds(),
-                    e);
+            LOG.error("No job can be started now. The node tries again in {} s", FAILURE_DELAY.toSeconds(), e);
             index.dueTimes().pause(FAILURE_DELAY);
             return;
         } catch (UnknownTaskException e) {
@@ -180,8 +178,11 @@ final class TaskWorkers {
         try {
             settings.executor.execute(() -> run(type.handler(), attempt));
         } catch (RuntimeException | Error e) { // The system may have no thread left.
-            LOG.error("Job {} has got no thread, and the node tries again."
-                + " Check the limits of the process for threads and memory", claimed.id(), e);
+            LOG.error(
+                    "Job {} has got no thread, and the node tries again."
+                            + " Check the limits of the process for threads and memory",
+                    claimed.id(),
+                    e);
             index.dueTimes().pause(FAILURE_DELAY);
             recordOutcome(claimed.id(), TaskTransitions::released);
         }

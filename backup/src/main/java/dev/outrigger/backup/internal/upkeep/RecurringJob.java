@@ -104,7 +104,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
         }
         return Optional.of(new Stoppage(
                 name + " at " + location + " has failed each time on this node since "
-                        + since.truncatedTo(ChronoUnit.SECONDS) + ". " + newest.lastError().orElse("The log has the reason"),
+                        + since.truncatedTo(ChronoUnit.SECONDS) + ". "
+                        + newest.lastError().orElse("The log has the reason"),
                 "When the cause is repaired, send " + names.adminRequest("POST", "/jobs/" + newest.id() + "/retry")
                         + ", or wait for the next scheduled job"));
     }

@@ -37,8 +37,9 @@ final class Survey {
     /** One hold is what a lost disk leaves until the restore, and the note of the replacement tells of it. */
     private static final int MAX_HOLDS = 1;
 
-    private static final String REMEDY_FOR_DAMAGE = "Put back an intact copy of that manifest. If there is none, make a new"
-            + " backup, and then delete the damaged one with last=true, which skips the check for the last copy of a table.";
+    private static final String REMEDY_FOR_DAMAGE =
+            "Put back an intact copy of that manifest. If there is none, make a new"
+                    + " backup, and then delete the damaged one with last=true, which skips the check for the last copy of a table.";
 
     private final JobServices services;
     private final BackupContext context;
@@ -89,7 +90,8 @@ final class Survey {
             if (hasRule || hasKnownDamage()) {
                 addUnreadable(
                         hasRule
-                                ? "Retention deletes nothing" : "The node cannot tell whether damaged backups were replaced",
+                                ? "Retention deletes nothing"
+                                : "The node cannot tell whether damaged backups were replaced",
                         e);
             }
         }
@@ -113,7 +115,8 @@ final class Survey {
     private void addUnreadable(String effect, BadManifestException refusal) {
         String remedy = switch (refusal.kind()) {
             case MALFORMED -> REMEDY_FOR_DAMAGE;
-            case NOT_RETURNED -> "Repair what the store reports. Delete that backup only if its manifest is lost for good";
+            case NOT_RETURNED ->
+                "Repair what the store reports. Delete that backup only if its manifest is lost for good";
             case UNSIGNED, WRONG_SIGNATURE, NEWER_FORMAT -> refusal.kind().remedy();
         };
         found.add(new Stoppage(
@@ -144,10 +147,11 @@ final class Survey {
                 .count();
         if (holds > MAX_HOLDS) {
             found.add(new Stoppage(
-                    "The node has started " + holds + " times with a new state directory, so retention keeps old backups at "
-                            + location + " for each of these starts",
-                    "Put the state directory on a disk that outlasts a restart. If the node has all its data and you have deleted its empty backups, send " + context.dismissRequest()
-                            + ", which lets retention delete those old backups"));
+                    "The node has started " + holds
+                            + " times with a new state directory, so retention keeps old backups at " + location
+                            + " for each of these starts",
+                    "Put the state directory on a disk that outlasts a restart. If the node has all its data and you have deleted its empty backups, send "
+                            + context.dismissRequest() + ", which lets retention delete those old backups"));
         }
     }
 
@@ -189,7 +193,9 @@ final class Survey {
             LostWriter.find(context, repository, jobs, lock.get())
                     .ifPresent(lost -> found.add(new Stoppage(
                             "The unfinished backup " + id.clientId() + " at " + location + " keeps "
-                                    + (lock.get().lock().isPresent() ? "the unused data of its incremental series" : "its files")
+                                    + (lock.get().lock().isPresent()
+                                            ? "the unused data of its incremental series"
+                                            : "its files")
                                     + " from being removed. " + lost.evidence(),
                             lost.remedy())));
         }

@@ -98,7 +98,8 @@ public final class UpkeepCheck implements HealthCheck {
         stoppages.addAll(checkJobs());
         HealthResult result = stoppages.isEmpty()
                 ? HealthResult.healthy()
-                : HealthResult.unhealthy(Sentences.join(stoppages.stream().map(Stoppage::cause).toArray(String[]::new)))
+                : HealthResult.unhealthy(Sentences.join(
+                                stoppages.stream().map(Stoppage::cause).toArray(String[]::new)))
                         .withAction(action(stoppages));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }

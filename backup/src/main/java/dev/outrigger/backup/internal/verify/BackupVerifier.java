@@ -110,7 +110,8 @@ public final class BackupVerifier {
         Map<VerificationName, VerificationResult> standing =
                 result.decrypted() ? Map.of() : damageFoundWithKey(earlier);
         if (result.isFine() && !standing.isEmpty()) {
-            control.log("Backup " + result.id() + " has the right hashes, but stays damaged until a node with its private key has verified it.");
+            control.log("Backup " + result.id()
+                    + " has the right hashes, but stays damaged until a node with its private key has verified it.");
             return new Verified(standing.values().iterator().next(), false, true, List.of());
         }
         ResultWriter writer = new ResultWriter(context, repository, control);

@@ -77,8 +77,10 @@ final class ReadPieces implements AutoCloseable {
         } catch (IOException e) {
             close();
             if (!(e instanceof ClosedByInterruptException)) {
-                control.log("The verification reads shared files again for each backup, since it cannot write its list to the"
-                        + " state directory: " + IoCause.of(e).clause() + ". Check that directory and its free space.");
+                control.log(
+                        "The verification reads shared files again for each backup, since it cannot write its list to the"
+                                + " state directory: " + IoCause.of(e).clause()
+                                + ". Check that directory and its free space.");
             }
             return true;
         }

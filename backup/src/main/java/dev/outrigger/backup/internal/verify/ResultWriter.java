@@ -74,7 +74,11 @@ public final class ResultWriter {
             search(series, reason);
         } catch (StoreException e) {
             // An old file that times out for ever must not prevent the new backup.
-            LOG.warn("The incremental series {} has damage that could not be recorded. {} Verify its backups.", series, BackupFile.sentence(reason), e);
+            LOG.warn(
+                    "The incremental series {} has damage that could not be recorded. {} Verify its backups.",
+                    series,
+                    BackupFile.sentence(reason),
+                    e);
         }
     }
 
@@ -194,7 +198,8 @@ public final class ResultWriter {
     /** Says how a backup is damaged, and what to do. */
     public static String describeDamage(VerificationResult result, Location location) {
         return "Backup " + result.id() + " is damaged (missing files: " + result.missing()
-                + (result.hasDoubt() ? ", corrupt or unreadable files: " : ", corrupt files: ") + result.corrupt() + "). "
+                + (result.hasDoubt() ? ", corrupt or unreadable files: " : ", corrupt files: ") + result.corrupt()
+                + "). "
                 + (result.hasDoubt()
                         ? "Repair what keeps the store from returning files, and verify the backup again."
                         : "Make a new backup, or put back intact copies of the files and verify again."
@@ -209,7 +214,9 @@ public final class ResultWriter {
                         result.id(),
                         finding.file(),
                         finding.isDoubt() ? "in doubt" : finding.state().label(),
-                        finding.reason().equals(BackupFile.missing(finding.file())) ? "" : " " + BackupFile.sentence(finding.reason())));
+                        finding.reason().equals(BackupFile.missing(finding.file()))
+                                ? ""
+                                : " " + BackupFile.sentence(finding.reason())));
     }
 
     private void report(String damage) {
@@ -227,7 +234,8 @@ public final class ResultWriter {
 
     private void reportNotStored(VerificationResult result, IOException e) {
         storedAll = false;
-        control.log(Sentences.join("The result for backup " + result.id() + " could not be stored", Repositories.describe(e)));
+        control.log(Sentences.join(
+                "The result for backup " + result.id() + " could not be stored", Repositories.describe(e)));
         LOG.warn(
                 "The result of the verification of backup {} could not be stored, so other nodes do not know it.",
                 result.id(),

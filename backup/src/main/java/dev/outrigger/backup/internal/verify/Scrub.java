@@ -222,7 +222,9 @@ public final class Scrub {
             add(backup, verified);
             listener.accept(verified);
         } catch (RejectedRequestException e) {
-            control.log("Backup " + id + " is skipped, since it was deleted or aborted."); // A tombstone, or deleted since the scrub started.
+            control.log("Backup " + id
+                    + " is skipped, since it was deleted or aborted."); // A tombstone, or deleted since the
+            // scrub started.
             if (!verifier.hasBegun(id)) {
                 totalBytes -= backup.rawBytes();
                 totalShards -= backup.shards();
@@ -233,7 +235,8 @@ public final class Scrub {
         } catch (IOException e) {
             if (e instanceof StoreException store && store.kind() == StoreException.Kind.ARCHIVED) {
                 archived.add(id);
-                control.log("Backup " + id + " is skipped, since the store has archived it. Thaw its files to verify it.");
+                control.log(
+                        "Backup " + id + " is skipped, since the store has archived it. Thaw its files to verify it.");
                 return;
             }
             failures.add(e);

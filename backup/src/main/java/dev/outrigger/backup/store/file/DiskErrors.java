@@ -98,7 +98,10 @@ public final class DiskErrors {
         }
         Optional<IoCause> obstacle = obstacle(e, access, directory);
         if (obstacle.isPresent()) {
-            return new StoreException(Kind.REFUSED, Sentences.join(obstacle.get().explain(failure), obstacle.get() == IoCause.DENIED ? user() : ""), e);
+            return new StoreException(
+                    Kind.REFUSED,
+                    Sentences.join(obstacle.get().explain(failure), obstacle.get() == IoCause.DENIED ? user() : ""),
+                    e);
         }
         if (StoreException.isTimeout(e)) {
             return new StoreException(
@@ -146,9 +149,11 @@ public final class DiskErrors {
             return existing.toString();
         }
         Path directory = location.directory();
-        return directory + nameIn(directory, e)
-                .filter(name -> !name.startsWith(StoreProbe.PREFIX)) // A probe stands for the directory.
-                .map(name -> "/" + name).orElse("");
+        return directory
+                + nameIn(directory, e)
+                        .filter(name -> !name.startsWith(StoreProbe.PREFIX)) // A probe stands for the directory.
+                        .map(name -> "/" + name)
+                        .orElse("");
     }
 
     /** Returns the name of the object that has failed, unless the directory itself has. */

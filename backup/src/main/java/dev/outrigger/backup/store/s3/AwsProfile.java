@@ -25,7 +25,8 @@ record AwsProfile(ProfileFile files, String name) {
             return new AwsProfile(ProfileFile.defaultProfileFile(), name);
         } catch (RuntimeException e) {
             throw new MalformedAwsSettingsException(
-                    "The AWS profile '" + name + "' cannot be read. Check the syntax and the permissions of the files config and credentials,"
+                    "The AWS profile '" + name
+                            + "' cannot be read. Check the syntax and the permissions of the files config and credentials,"
                             + " by default in ~/.aws. The log has the error.",
                     e);
         }
@@ -56,7 +57,8 @@ record AwsProfile(ProfileFile files, String name) {
         }
         Optional<String> login = singleSignOn().map(profile -> "Log in with aws sso login --profile " + profile + ".");
         if (login.isPresent() && AwsProfile.class.getClassLoader().getResource(SSO_CLIENT) == null) {
-            return "Add software.amazon.awssdk:sso and ssooidc to the class path, for the single sign-on of " + this + ".";
+            return "Add software.amazon.awssdk:sso and ssooidc to the class path, for the single sign-on of " + this
+                    + ".";
         }
         if (property("role_arn").isPresent()) {
             return Sentences.join(

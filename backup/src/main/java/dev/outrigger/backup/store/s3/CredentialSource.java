@@ -40,7 +40,10 @@ record CredentialSource(AwsCredentialsProvider provider, String remedy, boolean 
         if (settings.credentials().isPresent()) {
             Supplier<S3Credentials> keys = settings.credentials().get();
             return new CredentialSource(
-                    () -> toAws(keys.get()), "The application has failed to supply its own S3 keys. Check where it keeps them. The log has its error.", false, () -> {});
+                    () -> toAws(keys.get()),
+                    "The application has failed to supply its own S3 keys. Check where it keeps them. The log has its error.",
+                    false,
+                    () -> {});
         }
         Optional<String> tokenFile = environment.first("aws.webIdentityTokenFile", "AWS_WEB_IDENTITY_TOKEN_FILE");
         // The default chain prefers keys too.

@@ -16,7 +16,6 @@ final class FailedHost implements ExecutionInterceptor {
 
     private static final ExecutionAttribute<SdkHttpRequest> SENT = new ExecutionAttribute<>("OutriggerRequest");
 
-    
     private final Proxies proxies;
     private final String hint;
 
@@ -50,7 +49,7 @@ final class FailedHost implements ExecutionInterceptor {
     }
 
     FailedHost(S3Settings settings, Proxies proxies, AwsProfile profile) {
-        
+
         this.proxies = proxies;
         boolean usesProfile =
                 settings.endpoint().isEmpty() || settings.credentials().isEmpty();
@@ -90,8 +89,7 @@ final class FailedHost implements ExecutionInterceptor {
 
     private Optional<String> proxy(SdkHttpRequest sent) {
         try {
-            return proxies.choose(sent.protocol(), sent.host(), sent.port())
-                    .map(proxy -> nameOf(proxy.endpoint()));
+            return proxies.choose(sent.protocol(), sent.host(), sent.port()).map(proxy -> nameOf(proxy.endpoint()));
         } catch (StoreException e) { // The request has failed with this reason.
             return Optional.empty();
         }

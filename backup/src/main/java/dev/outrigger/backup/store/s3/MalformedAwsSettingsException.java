@@ -9,6 +9,6 @@ public final class MalformedAwsSettingsException extends StoreException {
     private static final long serialVersionUID = 1L;
 
     MalformedAwsSettingsException(String reason, @Nullable Throwable cause) {
-        super(Kind.REFUSED, reason,  cause);
+        super(Kind.REFUSED, reason, cause);
     }
 }

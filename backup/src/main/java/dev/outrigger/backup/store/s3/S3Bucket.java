@@ -76,7 +76,8 @@ record S3Bucket(S3Connection connection, S3Location location) {
      * @param fault what the store has done, such as "has sent no listing"
      */
     StoreException failure(Kind kind, String fault, String remedy) {
-        return new StoreException(kind, Sentences.join("For " + location + ", " + connection.name() + " " + fault, remedy));
+        return new StoreException(
+                kind, Sentences.join("For " + location + ", " + connection.name() + " " + fault, remedy));
     }
 
     BucketCaveats caveats() {
@@ -109,9 +110,7 @@ record S3Bucket(S3Connection connection, S3Location location) {
         return new StoredObject(
                 name,
                 bytes,
-                version(eTag)
-                        .orElseThrow(
-                                () -> failure(Kind.DAMAGED, "has sent no ETag for " + name, CHECK_PROTOCOL)));
+                version(eTag).orElseThrow(() -> failure(Kind.DAMAGED, "has sent no ETag for " + name, CHECK_PROTOCOL)));
     }
 
     /** Waits before the next attempt, each time twice as long. */

@@ -126,8 +126,7 @@ final class S3ConditionalWrites {
                 return written(write, request.send(Optional.of(ANY_ETAG)));
             } catch (SdkException e) {
                 if (S3Errors.isNotImplemented(e)) {
-                    throw new ConditionalPutUnsupportedException(
-                            Sentences.join(
+                    throw new ConditionalPutUnsupportedException(Sentences.join(
                             new S3Reasons(e, operation, bucket.location()).answer() + ": it has no conditional writes",
                             ConditionalPutUnsupportedException.REMEDY));
                 }
@@ -158,10 +157,11 @@ final class S3ConditionalWrites {
         }
         HeadObjectResponse object = bucket.head(write.name())
                 .filter(write::matches)
-                .orElseThrow(() -> bucket.failure(
-                        Kind.WAIT,
-                        "does not return " + write.name() + " as it was just written",
-                        "Check that no other program deletes or replaces objects there, and that no cache answers for the store."));
+                .orElseThrow(
+                        () -> bucket.failure(
+                                Kind.WAIT,
+                                "does not return " + write.name() + " as it was just written",
+                                "Check that no other program deletes or replaces objects there, and that no cache answers for the store."));
         return bucket.toStoredObject(write.name(), write.bytes(), object.eTag());
     }
 

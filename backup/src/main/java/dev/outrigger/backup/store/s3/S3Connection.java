@@ -69,7 +69,9 @@ public final class S3Connection implements AutoCloseable {
                 http,
                 endpoint.region(),
                 configuration(profile, failedHost).build());
-        this.name = endpoint.url().map(url -> "the store at " + FailedHost.nameOf(url)).orElse("Amazon S3");
+        this.name = endpoint.url()
+                .map(url -> "the store at " + FailedHost.nameOf(url))
+                .orElse("Amazon S3");
         this.client = newClient(endpoint, profile, failedHost);
     }
 

@@ -117,7 +117,8 @@ final class S3Pages {
     private void requireListing(ListObjectsV2Response page) throws StoreException {
         if (isEmpty(page) && page.name() == null && page.isTruncated() == null && page.keyCount() == null) {
             throw bucket.failure(
-                    Kind.WAIT, "has answered ListObjectsV2 with something that is no listing",
+                    Kind.WAIT,
+                    "has answered ListObjectsV2 with something that is no listing",
                     "Check that s3-endpoint is the S3 address of the store, not that of its web console, and that no proxy answers instead.");
         }
     }

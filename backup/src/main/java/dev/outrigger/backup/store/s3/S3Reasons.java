@@ -81,7 +81,8 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
             return ": a lock of the bucket protects the object. Wait until the lock ends. Backups need a bucket that lets them"
                     + " replace and delete files, such as one with versions, where a lock keeps the old version.";
         }
-        return byCode(says(UNKNOWN_KEY) ? "InvalidAccessKeyId" : says(WRONG_SIGNATURE) ? "SignatureDoesNotMatch" : code);
+        return byCode(
+                says(UNKNOWN_KEY) ? "InvalidAccessKeyId" : says(WRONG_SIGNATURE) ? "SignatureDoesNotMatch" : code);
     }
 
     private String byCode(String code) {
@@ -94,7 +95,8 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                 ": the secret key is wrong, or a proxy has changed the request. Check the key in AWS_SECRET_ACCESS_KEY"
                         + CREDENTIALS + "." + RESTART;
             case "InvalidToken", "ExpiredToken", "TokenRefreshRequired" ->
-                ": the session token has expired or is invalid. Renew the credentials in AWS_SESSION_TOKEN" + CREDENTIALS + "." + RESTART;
+                ": the session token has expired or is invalid. Renew the credentials in AWS_SESSION_TOKEN"
+                        + CREDENTIALS + "." + RESTART;
             case "InvalidIdentityToken", "ExpiredTokenException" ->
                 ": it does not accept the identity token. Check that the token in AWS_WEB_IDENTITY_TOKEN_FILE is renewed,"
                         + " and the identity provider of the role.";
@@ -102,12 +104,12 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                 ": its clock and that of this machine differ too much. Set the one that is wrong, for example with NTP.";
             case "AccountProblem", "AllAccessDisabled", "NotEntitled", "UserSuspended" ->
                 ": the account is suspended or has no subscription. Ask the provider of the store.";
-            case "NoSuchBucket" ->
-                ": the bucket does not exist. Create it, or correct the location or s3-endpoint.";
+            case "NoSuchBucket" -> ": the bucket does not exist. Create it, or correct the location or s3-endpoint.";
             case "NoSuchUpload" ->
                 ": the unfinished upload is gone. If that recurs, let the bucket's lifecycle rule abort incomplete uploads later.";
             case "InvalidStorageClass" -> ": it does not have that storage class. Correct or remove s3-storage-class.";
-            case "InvalidObjectState" -> ": the object is archived. Thaw it with RestoreObject, and wait until that is done.";
+            case "InvalidObjectState" ->
+                ": the object is archived. Thaw it with RestoreObject, and wait until that is done.";
             case "BadDigest", "IncompleteBody", "XAmzContentSHA256Mismatch", "RequestTimeout" ->
                 ": the request was cut or damaged on its way. If that recurs, check the network and any proxy.";
             case "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" -> region();
@@ -129,12 +131,14 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
             case 404 ->
                 ". Check that the bucket exists, and that s3-endpoint is the S3 address of the store, without the bucket's name.";
             case 405, 501 ->
-                ": it does not support or allow this request. Check that s3-endpoint is the S3 address of the store. " + IN_LOG;
+                ": it does not support or allow this request. Check that s3-endpoint is the S3 address of the store. "
+                        + IN_LOG;
             case 407 ->
                 ": it needs a user and password that it accepts. Set them in HTTPS_PROXY or HTTP_PROXY, or in the"
                         + " system properties of the proxy.";
             case 409, 412 -> ": another request may have changed the object. Try again. " + IN_LOG;
-            case 413 -> ": the request is too large. Raise the limit on request bodies in the store, or in the proxy in front of it.";
+            case 413 ->
+                ": the request is too large. Raise the limit on request bodies in the store, or in the proxy in front of it.";
             case 429 -> throttling();
             case 502, 503, 504 ->
                 ": the store is down or overloaded, or a proxy cannot reach it. Check the store, and any proxy in front of it.";
@@ -165,7 +169,8 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
         return ". Give the credentials the permission " + operation.permission() + "."
                 + (operation == S3Operation.ASSUME_ROLE
                         ? ""
-                        : PERMISSIONS + " If they have these, check the bucket's policy, and whether a quota is used up.")
+                        : PERMISSIONS
+                                + " If they have these, check the bucket's policy, and whether a quota is used up.")
                 + encryption;
     }
 
@@ -203,9 +208,11 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                 failed + cause.clause() + ". It must name that host and must not have expired. If it is self-signed or"
                         + " from your own authority, add it or the authority to the trust store of the JVM"
                         + " (javax.net.ssl.trustStore), and restart.";
-            case TLS -> failed + cause.clause() + ". Check that the scheme and port in s3-endpoint are those of the store.";
+            case TLS ->
+                failed + cause.clause() + ". Check that the scheme and port in s3-endpoint are those of the store.";
             case BROKEN ->
-                failed + cause.clause() + ". The store may have stopped or restarted, so check first that it is running."
+                failed + cause.clause()
+                        + ". The store may have stopped or restarted, so check first that it is running."
                         + " If it is and this recurs, check any proxy in front of it, and the scheme and port in s3-endpoint.";
             case UNKNOWN ->
                 failed + "the answer is not understood, and may not be that of an S3 store."
@@ -219,7 +226,8 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
             return IoCause.UNTRUSTED;
         }
         IoCause cause = e instanceof ApiCallAttemptTimeoutException ? IoCause.TIMEOUT : IoCause.of(e);
-        boolean isClosed = S3Errors.causes(e).anyMatch(one -> CLOSED.contains(one.getClass().getSimpleName()));
+        boolean isClosed = S3Errors.causes(e)
+                .anyMatch(one -> CLOSED.contains(one.getClass().getSimpleName()));
         return cause == IoCause.UNKNOWN && isClosed ? IoCause.BROKEN : cause;
     }
 
@@ -229,7 +237,8 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
         return route().proxy()
                 .map(proxy -> "Cannot connect to the proxy " + proxy + " on the way to " + route().endpoint() + " for "
                         + location + ": " + cause.clause() + ". Check the proxy's address (HTTPS_PROXY, HTTP_PROXY or"
-                        + " the system properties), and " + check + ". If the store needs no proxy, add it to NO_PROXY.")
+                        + " the system properties), and " + check
+                        + ". If the store needs no proxy, add it to NO_PROXY.")
                 .orElse("Cannot connect to " + route().endpoint() + " for " + location + ": " + cause.clause()
                         + (cause == IoCause.UNKNOWN_HOST
                                 ? ". Check s3-endpoint, s3-region and DNS."

@@ -57,7 +57,8 @@ final class S3Upload {
         if (number > PartBuffers.MAX_PARTS) {
             throw bucket.failure(
                     Kind.REFUSED,
-                    "cannot take " + name + ", which has grown beyond its announced size and needs more than " + PartBuffers.MAX_PARTS + " parts",
+                    "cannot take " + name + ", which has grown beyond its announced size and needs more than "
+                            + PartBuffers.MAX_PARTS + " parts",
                     "Check that the files of the shard do not grow during the backup, and back up again.");
         }
         UploadPartResponse response = bucket.call(

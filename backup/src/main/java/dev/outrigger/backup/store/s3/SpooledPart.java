@@ -45,11 +45,7 @@ final class SpooledPart extends PartBuffer {
     private static IOException failure(Path directory, IOException e) {
         IOException failure = StoreException.of(e);
         return failure instanceof StoreException
-                ? new StoreException(
-                        Kind.WAIT,
-                        IoCause.of(e).explain(StoreException.NO_PARTS),
-                        directory,
-                        e)
+                ? new StoreException(Kind.WAIT, IoCause.of(e).explain(StoreException.NO_PARTS), directory, e)
                 : failure;
     }
 

@@ -78,7 +78,9 @@ class HostileArchiveTest {
                 "__Outrigger_checksums__.json"
             })
     void aNameThatLeadsElsewhereIsRefusedInTheList(String name) throws Exception {
-        assertRejected(new TarBuilder().list(name, ""), "__outrigger_metadata__.json of the archive cannot be used: the path ");
+        assertRejected(
+                new TarBuilder().list(name, ""),
+                "__outrigger_metadata__.json of the archive cannot be used: the path ");
     }
 
     @ParameterizedTest
@@ -110,14 +112,16 @@ class HostileArchiveTest {
         TarBuilder.put(prefixed, 345, "/etc");
 
         assertRejected(
-                new TarBuilder().list("a", "harm").pax("path", "/a").block("a", '0', harm), "the archive has an absolute name");
+                new TarBuilder().list("a", "harm").pax("path", "/a").block("a", '0', harm),
+                "the archive has an absolute name");
         assertRejected(
                 new TarBuilder()
                         .list("a", "harm")
                         .block("L", 'L', "/a\0".getBytes(UTF_8))
                         .block("a", '0', harm),
                 "the archive has an absolute name");
-        assertRejected(new TarBuilder().list("etc/bystander", "").bytes(TarBuilder.withChecksum(prefixed)), "the path ");
+        assertRejected(
+                new TarBuilder().list("etc/bystander", "").bytes(TarBuilder.withChecksum(prefixed)), "the path ");
     }
 
     @Test
@@ -219,7 +223,8 @@ class HostileArchiveTest {
         TarBuilder.put(old, 386, "00000000000\00000000001000\0");
         TarBuilder.put(old, 483, "77777777777\0");
 
-        assertRejected(new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(old)), "the archive has a sparse file");
+        assertRejected(
+                new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(old)), "the archive has a sparse file");
         assertRejected(
                 new TarBuilder()
                         .list("a", "")
@@ -242,7 +247,8 @@ class HostileArchiveTest {
         assertThat(destination.resolve("d/a")).hasContent("1");
         assertRejected(new TarBuilder().block("e/", '5', none).file("d/a", "1"), "the archive has the directory 'e'");
         assertRejected(
-                new TarBuilder().block("d/", '5', none).block("d", '5', none).file("d/a", "1"), "the archive has the directory 'd'");
+                new TarBuilder().block("d/", '5', none).block("d", '5', none).file("d/a", "1"),
+                "the archive has the directory 'd'");
         assertRejected(new TarBuilder().block("../", '5', none).file("d/a", "1"), "the path '..'");
         assertRejected(
                 new TarBuilder()
@@ -267,7 +273,8 @@ class HostileArchiveTest {
         binary[124] = (byte) 0x80;
 
         assertRejected(
-                new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(binary)), "the archive has a malformed number");
+                new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(binary)),
+                "the archive has a malformed number");
     }
 
     @Test
@@ -330,7 +337,8 @@ class HostileArchiveTest {
     void aListThatDisagreesWithTheEntriesIsRefused() throws Exception {
         assertRejected(new TarBuilder().file("a", "1").list("b", "2"), "lacks the file 'b'");
         assertRejected(
-                new TarBuilder().list("a", "12").block("a", '0', bytes("1")), "the file 'a' in the archive has 1 bytes instead of 2");
+                new TarBuilder().list("a", "12").block("a", '0', bytes("1")),
+                "the file 'a' in the archive has 1 bytes instead of 2");
         assertRejected(
                 new TarBuilder()
                         .file("a", "1")
@@ -466,7 +474,8 @@ class HostileArchiveTest {
         byte[] largeForSoFewFiles = TarBuilder.header(HeaderDocument.ENTRY_NAME, '0', 2 << 20);
 
         assertRejected(
-                new TarBuilder().first(large).expectedFiles(1 << 20), "__outrigger_metadata__.json of the archive has 16777217 bytes");
+                new TarBuilder().first(large).expectedFiles(1 << 20),
+                "__outrigger_metadata__.json of the archive has 16777217 bytes");
         assertRejected(
                 new TarBuilder().first(largeForSoFewFiles).expectedFiles(1),
                 "__outrigger_metadata__.json of the archive has 2097152 bytes");
@@ -483,7 +492,9 @@ class HostileArchiveTest {
                 "{\"format_version\":1,\"format_version\":1}"
             })
     void aFirstEntryThatIsNoneIsRefused(String json) throws Exception {
-        assertRejected(new TarBuilder().first(TarBuilder.document(json)), "__outrigger_metadata__.json of the archive cannot be used: ");
+        assertRejected(
+                new TarBuilder().first(TarBuilder.document(json)),
+                "__outrigger_metadata__.json of the archive cannot be used: ");
     }
 
     @ParameterizedTest
@@ -507,7 +518,8 @@ class HostileArchiveTest {
         assertThat(json).contains(fromTo[0]);
 
         assertRejected(
-                tar.first(TarBuilder.document(json.replace(fromTo[0], fromTo[1]))), "__outrigger_metadata__.json of the archive cannot be used: ");
+                tar.first(TarBuilder.document(json.replace(fromTo[0], fromTo[1]))),
+                "__outrigger_metadata__.json of the archive cannot be used: ");
     }
 
     @Test
@@ -516,7 +528,9 @@ class HostileArchiveTest {
         byte[] directory = TarBuilder.header(Checksums.ENTRY_NAME + "/", '5', 0);
 
         assertRejected(new TarBuilder().file("a", "1").last(new byte[0]), "the archive does not end with");
-        assertRejected(new TarBuilder().file("a", "1").last(directory), "the archive has the directory '__outrigger_checksums__.json'");
+        assertRejected(
+                new TarBuilder().file("a", "1").last(directory),
+                "the archive has the directory '__outrigger_checksums__.json'");
         assertRejected(new TarBuilder().bytes(good).file("a", "1"), "lacks the file 'a'");
         assertRejected(new TarBuilder().file("a", "1").bytes(good), "the archive does not end with");
         assertRejected(
@@ -528,7 +542,9 @@ class HostileArchiveTest {
     void aLastEntryThatIsTooLargeIsRefusedBeforeItIsRead() throws Exception {
         byte[] large = TarBuilder.header(Checksums.ENTRY_NAME, '0', 2000);
 
-        assertRejected(new TarBuilder().file("a", "1").last(large), "__outrigger_checksums__.json of the archive has 2000 bytes");
+        assertRejected(
+                new TarBuilder().file("a", "1").last(large),
+                "__outrigger_checksums__.json of the archive has 2000 bytes");
     }
 
     @ParameterizedTest

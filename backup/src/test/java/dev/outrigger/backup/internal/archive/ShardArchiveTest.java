@@ -337,7 +337,8 @@ class ShardArchiveTest {
                 .end(new byte[1024])
                 .build();
 
-        assertThatThrownBy(() -> archive.extract(directory)).hasMessageStartingWith("the archive is cut short within an entry");
+        assertThatThrownBy(() -> archive.extract(directory))
+                .hasMessageStartingWith("the archive is cut short within an entry");
         assertThat(directory.resolve("big")).exists();
     }
 

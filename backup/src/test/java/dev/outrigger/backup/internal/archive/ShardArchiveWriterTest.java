@@ -46,7 +46,8 @@ class ShardArchiveWriterTest {
         assertThatThrownBy(() -> write(file))
                 .isInstanceOf(ChangedFileException.class)
                 .hasMessage(
-                        "The file 'a' is shorter than " + length + " bytes, its length in the snapshot. The application's developer must make sure that the files of a snapshot do not change until it is closed.");
+                        "The file 'a' is shorter than " + length
+                                + " bytes, its length in the snapshot. The application's developer must make sure that the files of a snapshot do not change until it is closed.");
     }
 
     @ParameterizedTest
@@ -57,7 +58,8 @@ class ShardArchiveWriterTest {
         assertThatThrownBy(() -> write(file))
                 .isInstanceOf(ChangedFileException.class)
                 .hasMessage(
-                        "The file 'a' is longer than " + length + " bytes, its length in the snapshot. The application's developer must make sure that the files of a snapshot do not change until it is closed.");
+                        "The file 'a' is longer than " + length
+                                + " bytes, its length in the snapshot. The application's developer must make sure that the files of a snapshot do not change until it is closed.");
     }
 
     @ParameterizedTest

@@ -93,8 +93,9 @@ class ClusterTableBackupTest {
             BackupOutcome outcome = fixture.coordinator(FaultInjector.none()).run();
             assertThat(outcome.status()).as("after " + after).isEqualTo("partial");
             assertThat(outcome.tables().get(1).error())
-                    .hasValue("Shard 2 of table upper has had no leader for 30 s."
-                + " Check that the members which keep it are running and agree on a leader. Then repeat the request.");
+                    .hasValue(
+                            "Shard 2 of table upper has had no leader for 30 s."
+                                    + " Check that the members which keep it are running and agree on a leader. Then repeat the request.");
             fixture.assertCompleteWithoutLeftovers("after " + after, LOWER);
         }
     }
@@ -104,8 +105,9 @@ class ClusterTableBackupTest {
         ClusterBackupFixture fixture = new ClusterBackupFixture();
         fixture.members.kill(N3);
         BackupOutcome outcome = fixture.coordinator(FaultInjector.none()).run();
-        assertThat(outcome.tables().get(1).error()).hasValue("Member n3 could not do its part. Its sidecar has not answered in time."
-                + " Check that the member is running and can be reached.");
+        assertThat(outcome.tables().get(1).error())
+                .hasValue("Member n3 could not do its part. Its sidecar has not answered in time."
+                        + " Check that the member is running and can be reached.");
         fixture.assertCompleteWithoutLeftovers("", LOWER);
     }
 
@@ -378,7 +380,8 @@ class ClusterTableBackupTest {
         assertThat(outcome.tables())
                 .extracting(ManifestTable::error)
                 .first()
-                .isEqualTo(Optional.of("The cluster has no shards of this table. Check its name, and whether it has been dropped."));
+                .isEqualTo(Optional.of(
+                        "The cluster has no shards of this table. Check its name, and whether it has been dropped."));
         fixture.assertCompleteWithoutLeftovers("", LOWER);
     }
 

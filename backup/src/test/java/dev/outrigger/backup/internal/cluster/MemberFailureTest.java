@@ -30,8 +30,8 @@ class MemberFailureTest {
 
     @Test
     void causeAndRemedySurviveEachCutDespiteLongNames() {
-        String error = "Cannot read file " + "f".repeat(600) + " of table " + "t".repeat(250) + ": permission is denied."
-                + " A detail follows.".repeat(40) + " Check the owner.";
+        String error = "Cannot read file " + "f".repeat(600) + " of table " + "t".repeat(250)
+                + ": permission is denied." + " A detail follows.".repeat(40) + " Check the owner.";
         String refusal = new PeerClient.Response(409, JsonWriter.object(json -> json.field("error", error))).error();
 
         for (String received : new String[] {refusal, errorOfJob(error)}) {

@@ -80,7 +80,7 @@ class BackupConflictTest {
             assertThatThrownBy(other(FaultInjector.none())::run)
                     .isInstanceOf(BackupConflictException.class)
                     .hasMessage("Another job is writing a backup with the id 'b1', or has left it unfinished."
-                + " Wait for that job, or choose another backup_id.");
+                            + " Wait for that job, or choose another backup_id.");
             other(FaultInjector.none()).abort();
             assertThat(fixture.backup.names()).isEqualTo(names);
         }
@@ -94,7 +94,7 @@ class BackupConflictTest {
         assertThatThrownBy(fixture.newProcess(FaultInjector.none())::run)
                 .isInstanceOf(BackupConflictException.class)
                 .hasMessage("The id 'b1' belongs to a backup that is being deleted."
-                + " Wait until it is gone, or choose another backup_id.");
+                        + " Wait until it is gone, or choose another backup_id.");
         assertThat(fixture.backup.names()).isEqualTo(names);
     }
 

@@ -39,8 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FaultyBackupSourceTest {
 
     private static final TableName BAD = new TableName("bad");
-    private static final String CHANGED = "its length in the snapshot. The application's developer must make sure that the files of"
-                + " a snapshot do not change until it is closed.";
+    private static final String CHANGED =
+            "its length in the snapshot. The application's developer must make sure that the files of"
+                    + " a snapshot do not change until it is closed.";
     private static final String UNREADABLE = "Cannot take or read the snapshot of table bad. " + TableException.SEE_LOG;
 
     @TempDir
@@ -165,7 +166,9 @@ class FaultyBackupSourceTest {
 
     @Test
     void aTableThatIsDroppedMeanwhileFails() throws Exception {
-        assertOnlyTheBadOneFails(Optional::empty, "There is no table 'bad'. Check its name in table_names. If it was dropped, nothing needs doing.");
+        assertOnlyTheBadOneFails(
+                Optional::empty,
+                "There is no table 'bad'. Check its name in table_names. If it was dropped, nothing needs doing.");
     }
 
     @Test
@@ -234,7 +237,7 @@ class FaultyBackupSourceTest {
         assertOnlyTheBadOneFails(
                 snapshot(shards),
                 "The 120000 shards of table bad do not fit into the manifest of this backup, which may"
-                + " have 16 MiB. Back up fewer tables at once, with table_names.");
+                        + " have 16 MiB. Back up fewer tables at once, with table_names.");
     }
 
     @Test
@@ -243,7 +246,8 @@ class FaultyBackupSourceTest {
     }
 
     private static String conflict(String path) {
-        return "A backup cannot store a file of the table: the path '" + path + "' is there twice, out of order, below another file, or reserved for the archive's own entries."
+        return "A backup cannot store a file of the table: the path '" + path
+                + "' is there twice, out of order, below another file, or reserved for the archive's own entries."
                 + " Rename the file, or have the application leave it out of backups.";
     }
 
@@ -256,8 +260,8 @@ class FaultyBackupSourceTest {
                             throw new NoSuchFileException("/secret/place");
                         }))),
                 "Cannot take or read the snapshot of table bad: a file or directory is missing, or is not"
-                + " of the right type. The node's log has its path."
-                + " If its volume is mounted and nobody has removed it, pass the error on to the application's developer.");
+                        + " of the right type. The node's log has its path."
+                        + " If its volume is mounted and nobody has removed it, pass the error on to the application's developer.");
     }
 
     /** A bad block of a mapped file, or a class that is gone because its jar was replaced. The whole backup failed. */
@@ -278,11 +282,9 @@ class FaultyBackupSourceTest {
     @Test
     void aFileWithAnotherLengthFailsTheTable() throws Exception {
         assertOnlyTheBadOneFails(
-                snapshot(shard(0, file("a", 2, "a"))),
-                "The file 'a' is shorter than 2 bytes, " + CHANGED);
+                snapshot(shard(0, file("a", 2, "a"))), "The file 'a' is shorter than 2 bytes, " + CHANGED);
         assertOnlyTheBadOneFails(
-                snapshot(shard(0, file("a", 1, "aa"))),
-                "The file 'a' is longer than 1 bytes, " + CHANGED);
+                snapshot(shard(0, file("a", 1, "aa"))), "The file 'a' is longer than 1 bytes, " + CHANGED);
     }
 
     @Test

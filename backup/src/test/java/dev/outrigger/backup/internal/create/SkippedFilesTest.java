@@ -277,8 +277,9 @@ class SkippedFilesTest {
         tables.add("u", 0, "d", 600);
         node.backUp();
         assertThat(node.reasons())
-                .containsExactly("The backup reads every file of table t, shard 0, since the series has no earlier backup of it."
-                + " Further shards with this reason are not named.");
+                .containsExactly(
+                        "The backup reads every file of table t, shard 0, since the series has no earlier backup of it."
+                                + " Further shards with this reason are not named.");
         node.restart();
         requireReason(FullReadReason.UNKNOWN_BASE);
         forAllFiles(file -> file.modified++);

@@ -69,7 +69,9 @@ class DamageDuringDeletionTest {
     void aRuleKeepsTheLastGoodCopyAndItsNextRunDeletesTheRest() throws Exception {
         keep(1, withLateDamage());
         assertThat(location.listedIds()).containsExactly("b3", "b2", "b1");
-        assertThat(control.messages()).contains("backup b2 was not deleted. Backup b3 was found damaged meanwhile. The next cleanup decides again.");
+        assertThat(control.messages())
+                .contains(
+                        "backup b2 was not deleted. Backup b3 was found damaged meanwhile. The next cleanup decides again.");
         keep(1, location.store);
         assertThat(location.listedIds()).containsExactly("b3", "b2");
     }

@@ -56,8 +56,8 @@ class LastCopyTest {
     private void assertRefused(String id, String reason, String remedy) {
         assertThatThrownBy(() -> requireOtherCopies(id))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessage("Backup '" + id + "' is not deleted, since " + reason
-                        + ". " + remedy + ". With last=true it is deleted all the same, and that copy may be lost for good.");
+                .hasMessage("Backup '" + id + "' is not deleted, since " + reason + ". " + remedy
+                        + ". With last=true it is deleted all the same, and that copy may be lost for good.");
     }
 
     private void verify(String id) throws Exception {
@@ -76,7 +76,9 @@ class LastCopyTest {
     @Test
     void anyOfSeveralCopiesCanBeDeletedButNotTheLast() throws Exception {
         location.backup("b1");
-        assertRefused("b1", "it has the last good copy of table empty. In all, it has the last good copy of 2 tables: empty, users");
+        assertRefused(
+                "b1",
+                "it has the last good copy of table empty. In all, it has the last good copy of 2 tables: empty, users");
         location.backup("b2", "users");
         assertRefused("b1", "it has the last good copy of table empty");
         requireOtherCopies("b2");
@@ -186,7 +188,10 @@ class LastCopyTest {
         location.store.delete(IndexEntry.parse(new ObjectName("node-1~000000000001~b1.index"))
                 .orElseThrow()
                 .file());
-        assertRefused("b1", "it is unknown which other backups its writer has", "Check in the list of backups that another one has its tables");
+        assertRefused(
+                "b1",
+                "it is unknown which other backups its writer has",
+                "Check in the list of backups that another one has its tables");
         location.backup("b3", "users");
         location.write("b2-cluster-metadata.json", "{".getBytes(UTF_8));
         for (String id : new String[] {"b2", "b3"}) {

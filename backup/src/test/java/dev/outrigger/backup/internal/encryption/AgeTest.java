@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,7 +136,8 @@ class AgeTest {
                         "no key")
                 .forEach((text, found) -> assertThatIllegalArgumentException()
                         .isThrownBy(() -> Identities.parse(text))
-                        .withMessageMatching("Cannot use the private key: (line 1|it) has " + Pattern.quote(found) + ".*")
+                        .withMessageMatching(
+                                "Cannot use the private key: (line 1|it) has " + Pattern.quote(found) + ".*")
                         .withMessageNotContaining(key.substring(20, 30))
                         .withNoCause());
     }

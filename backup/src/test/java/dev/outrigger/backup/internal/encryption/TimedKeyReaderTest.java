@@ -34,7 +34,9 @@ class TimedKeyReaderTest {
     void aFileThatHangsCostsOneThreadAndIsReadAgainLater() throws Exception {
         TimedKeyReader reader = new TimedKeyReader(file, true, Duration.ofMillis(100));
         for (int i = 0; i < 100; i++) {
-            assertThatIOException().isThrownBy(reader::read).withMessageContaining(pipe + " (key): there was no answer");
+            assertThatIOException()
+                    .isThrownBy(reader::read)
+                    .withMessageContaining(pipe + " (key): there was no answer");
         }
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.getName().equals("outrigger-backup-keys"))

@@ -168,8 +168,10 @@ class JobRoutesTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "%2e%2e", "a%20b", "a%0a", "%c3%a4"})
     void anUnknownJobIs404(String id) {
-        String unknown = problem(404, "This node has no job with this id. Check the id, and ask the node that has accepted the job."
-                + " The records of old jobs are removed.");
+        String unknown = problem(
+                404,
+                "This node has no job with this id. Check the id, and ask the node that has accepted the job."
+                        + " The records of old jobs are removed.");
         assertThat(get("/api/v1/jobs/" + id)).isEqualTo(unknown);
         assertThat(get("/api/v1/jobs/" + id + "/events")).isEqualTo(unknown);
         assertThat(post("/api/v1/jobs/" + id + "/cancel")).isEqualTo(unknown);
@@ -180,12 +182,21 @@ class JobRoutesTest {
     void aPendingJobCanBeCanceledAndRetried() {
         Task task = taskQueue.enqueue("backup", "");
         String path = "/api/v1/jobs/" + task.id();
-        assertThat(post(path + "/retry")).isEqualTo(problem(409, "The state of the job is pending. Only a job that has failed or was canceled can be retried."));
+        assertThat(post(path + "/retry"))
+                .isEqualTo(problem(
+                        409,
+                        "The state of the job is pending. Only a job that has failed or was canceled can be retried."));
         assertThat(post(path + "/cancel")).isEqualTo("200 " + ended(task, "canceled", 0, NO_PROGRESS, "null", "null"));
         assertThat(post(path + "/retry")).isEqualTo("200 " + pending(task));
         taskQueue.tick();
-        assertThat(post(path + "/cancel")).isEqualTo(problem(409, "The state of the job is completed. It has ended, so there is nothing to cancel."));
-        assertThat(post(path + "/retry")).isEqualTo(problem(409, "The state of the job is completed. Only a job that has failed or was canceled can be retried."));
+        assertThat(post(path + "/cancel"))
+                .isEqualTo(problem(
+                        409, "The state of the job is completed. It has ended, so there is nothing to cancel."));
+        assertThat(post(path + "/retry"))
+                .isEqualTo(
+                        problem(
+                                409,
+                                "The state of the job is completed. Only a job that has failed or was canceled can be retried."));
     }
 
     @Test
@@ -201,15 +212,24 @@ class JobRoutesTest {
         Task task = taskQueue.enqueue("backup", "");
         draining = true;
         assertThat(post("/api/v1/jobs/" + task.id() + "/cancel")).startsWith("200 ");
-        assertThat(post("/api/v1/jobs/" + task.id() + "/retry")).isEqualTo(problem(503, "The node is draining, and starts no job. Send the request to another node, or end the drain.") + " 5");
+        assertThat(post("/api/v1/jobs/" + task.id() + "/retry"))
+                .isEqualTo(problem(
+                                503,
+                                "The node is draining, and starts no job. Send the request to another node, or end the drain.")
+                        + " 5");
         draining = false;
         taskQueue.enqueue("backup", "");
         taskQueue.enqueue("backup", "");
         taskQueue.enqueue("backup", "");
-        assertThat(post("/api/v1/jobs/" + task.id() + "/retry")).isEqualTo(problem(503, "Too many jobs are waiting on this node. Try again when some have ended, or cancel those that you do not need.") + " 5");
+        assertThat(post("/api/v1/jobs/" + task.id() + "/retry"))
+                .isEqualTo(problem(
+                                503,
+                                "Too many jobs are waiting on this node. Try again when some have ended, or cancel those that you do not need.")
+                        + " 5");
         taskQueue.queue().close();
         assertThat(post("/api/v1/jobs/" + task.id() + "/retry"))
-                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.") + " 5");
+                .isEqualTo(problem(503, "The node is shutting down. Try again after its restart, or on another node.")
+                        + " 5");
     }
 
     @Test

@@ -70,7 +70,8 @@ class LockCodecTest {
                         new Malformed("\"tables\":[", "\"tabels\":[", "tables: missing"),
                         new Malformed("\"written\":[", "\"wirtten\":[", "written: missing"),
                         new Malformed("\"shards\":[0,7]", "\"shards\":[0,\"7\"]", "shards: holds a text"),
-                        new Malformed("\"shards\":[0,7]", "\"shards\":[4294967296]", "a number is malformed or too large"),
+                        new Malformed(
+                                "\"shards\":[0,7]", "\"shards\":[4294967296]", "a number is malformed or too large"),
                         new Malformed("2026-11-01T02", "yesterday", "is damaged (a time is malformed)")));
     }
 

@@ -108,10 +108,7 @@ class ManifestCodecTest {
                                 "\"min_reader_version\":3",
                                 "Backup b1 was made by a later version of Outrigger, in format 3. This version reads formats up to 2."),
                         new Malformed("\"min_reader_version\":1,", "", "min_reader_version: missing"),
-                        new Malformed(
-                                "\"backup_id\":\"b1\"",
-                                "\"backup_id\":\"b2\"",
-                                "it names another backup"),
+                        new Malformed("\"backup_id\":\"b1\"", "\"backup_id\":\"b2\"", "it names another backup"),
                         new Malformed("\"sequence\":3,", "", "sequence: missing"),
                         new Malformed("\"sequence\":3", "\"sequence\":0", "sequence: 0; it must be 1 to"),
                         new Malformed("\"tables\":[", "\"tables\":[" + twice, "a table is there twice"),
@@ -120,15 +117,20 @@ class ManifestCodecTest {
                         new Malformed(
                                 "\"status\":\"partial\"", "\"status\":\"odd\"", "status: unknown to this version"),
                         new Malformed("\"status\":\"partial\"", "\"status\":\"Partial\"", "status: unknown"),
-                        new Malformed("2026-11-01T02", "2026-11-31T02", "of backup b1 is damaged (a time is malformed)"),
+                        new Malformed(
+                                "2026-11-01T02", "2026-11-31T02", "of backup b1 is damaged (a time is malformed)"),
                         new Malformed("\"product\":\"kv-node\"", "\"product\":\"KV\"", "product: 'KV'"),
                         new Malformed("\"kv_node_version\"", "\"version\"", "kv_node_version: missing"),
                         new Malformed("\"token\":\"t0\"", "\"token\":0", "token: a number; it must be a text"),
                         new Malformed(
                                 "\"token\":\"t0\"", "\"token\":\"t0\",\"token\":\"t1\"", "a field is there twice"),
                         new Malformed("\"storage\":{", "\"x\":{", "storage: missing; it must be an object"),
-                        new Malformed("\"raw_bytes\":2048", "\"raw_bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
-                        new Malformed("\"bytes\":20", "\"bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
+                        new Malformed(
+                                "\"raw_bytes\":2048",
+                                "\"raw_bytes\":" + Long.MAX_VALUE,
+                                "a number is malformed or too large"),
+                        new Malformed(
+                                "\"bytes\":20", "\"bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
                         new Malformed("]}]}", "]}]} {}", "something follows the object"),
                         new Malformed("]}]}", "]}]", "the document ends before"),
                         new Malformed(SampleDocuments.MANIFEST, "", "JSON: empty"),

@@ -130,9 +130,7 @@ class TableMetadataTest {
                         "\"format_version\":2",
                         "of table users/2 has a format that this version cannot read"),
                 new Malformed(
-                        "\"name\":\"users/2\"",
-                        "\"name\":\"users\"",
-                        "of table users/2 is that of another table"),
+                        "\"name\":\"users/2\"", "\"name\":\"users\"", "of table users/2 is that of another table"),
                 new Malformed("\"shards\":{", "\"x\":{", "shards: missing; it must be an object"),
                 new Malformed("\"schema\":{", "\"x\":{", "schema: missing; it must be a text"),
                 new Malformed("\"7\":{", "\"-7\":{", "id: -7; it must be >= 0"),

@@ -97,7 +97,8 @@ class BackupNamesTest {
         for (String none : new String[] {"", "\ud83d", "a\ude00"}) {
             assertThatThrownBy(() -> new TableName(none))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageEndingWith("(expected: 1 to 96 characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three)");
+                    .hasMessageEndingWith(
+                            "(expected: 1 to 96 characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three)");
         }
     }
 

@@ -23,7 +23,9 @@ class StateDirectoryCheckTest {
         assumeFalse(Files.getFileStore(FORBIDDEN).isReadOnly());
 
         HealthResult result = new StateDirectoryCheck(FORBIDDEN, List::of, () -> {}).check();
-        assertThat(result.message()).hasValue("No backup or restore can start, since the state directory /sys cannot be written: permission is denied.");
+        assertThat(result.message())
+                .hasValue(
+                        "No backup or restore can start, since the state directory /sys cannot be written: permission is denied.");
         assertThat(result.action()).hasValue(IoCause.DENIED.remedy());
     }
 }

@@ -25,7 +25,8 @@ class DamageTextTest {
     @Test
     void aMissingFileIsToldFromAnArchiveThatLacksAnEntry() {
         assertThat(DamageText.of(BACKUP, FILE, BackupFile.missing(FILE.name()))).contains("b1 is missing.");
-        assertThat(DamageText.of(BACKUP, FILE, "the archive lacks the file 'x'")).contains("b1 is damaged.");
+        assertThat(DamageText.of(BACKUP, FILE, "the archive lacks the file 'x'"))
+                .contains("b1 is damaged.");
     }
 
     @Test

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A host that violates the contract of {@link RestoreTarget}. */
 class FaultyRestoreTargetTest {
 
-    private static final String WRONG_PATH = "Cannot download table orders to this node: a file or directory is missing";
+    private static final String WRONG_PATH =
+            "Cannot download table orders to this node: a file or directory is missing";
 
     @TempDir
     Path directory;

@@ -95,8 +95,8 @@ class RestorePlannerTest {
                 RestoreFixture.request(RestoreMode.FAIL_IF_EXISTS),
                 Reason.CONFLICT,
                 "Nothing was restored. Table 'orders' exists already, so it was not restored."
-                + " To keep it, give the restored one another name with rename, or set restore_mode to"
-                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
+                        + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                        + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
     }
 
     @Test
@@ -150,8 +150,8 @@ class RestorePlannerTest {
                 request(RestoreMode.FAIL_IF_EXISTS, Map.of("users", "other"), "users"),
                 Reason.CONFLICT,
                 "Nothing was restored. Table 'other' exists already, so it was not restored."
-                + " To keep it, give the restored one another name with rename, or set restore_mode to"
-                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
+                        + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                        + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
     }
 
     @Test
@@ -180,7 +180,10 @@ class RestorePlannerTest {
     @Test
     void aBackupOfAnotherProductIsRejected() throws Exception {
         edit("\"kv-node\",\"kv_node_version\"", "\"sql-node\",\"sql_node_version\"");
-        assertRefused(overwrite(), Reason.UNUSABLE, "Backup 'b1' was made by the product 'sql-node', but this node is 'kv-node'. Choose a backup of this product, or check the location.");
+        assertRefused(
+                overwrite(),
+                Reason.UNUSABLE,
+                "Backup 'b1' was made by the product 'sql-node', but this node is 'kv-node'. Choose a backup of this product, or check the location.");
     }
 
     @Test
@@ -197,7 +200,8 @@ class RestorePlannerTest {
     void aMissingOrTruncatedFileIsReported() throws Exception {
         ObjectName file = new ObjectName("shard-0-users-b1.tar.zst");
         sharedStore.delete(file);
-        assertRefused(overwrite(), Reason.UNUSABLE, "The file " + file + " of backup b1 is missing. " + DamageText.REMEDY);
+        assertRefused(
+                overwrite(), Reason.UNUSABLE, "The file " + file + " of backup b1 is missing. " + DamageText.REMEDY);
         sharedStore.putIfAbsent(file, new byte[3]);
         assertRefused(
                 overwrite(), Reason.UNUSABLE, "The file " + file + " of backup b1 is damaged. " + DamageText.REMEDY);
@@ -219,7 +223,8 @@ class RestorePlannerTest {
         fixture.tables.usableBytes(100);
         assertThatThrownBy(() -> run(overwrite()))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessageMatching("The restore needs [\\d.]+ k?B, but the volume of this node's data has only 100 B free\\. Free [\\d.]+ k?B more .*");
+                .hasMessageMatching(
+                        "The restore needs [\\d.]+ k?B, but the volume of this node's data has only 100 B free\\. Free [\\d.]+ k?B more .*");
         assertThat(fixture.tables.contents()).isEqualTo(fixture.before);
     }
 
@@ -230,8 +235,11 @@ class RestorePlannerTest {
                 MANIFEST,
                 manifest.replaceAll("\"raw_bytes\":\\d+", "\"raw_bytes\":" + Long.MAX_VALUE)
                         .getBytes(UTF_8));
-        assertRefused(overwrite(), Reason.UNUSABLE, "The manifest b1-cluster-metadata.json of backup b1 is damaged (a number is malformed or too large)."
-                + " Put back an intact copy of that file, or use another backup.");
+        assertRefused(
+                overwrite(),
+                Reason.UNUSABLE,
+                "The manifest b1-cluster-metadata.json of backup b1 is damaged (a number is malformed or too large)."
+                        + " Put back an intact copy of that file, or use another backup.");
     }
 
     private RestoreContext context(PlanStore plans) {
@@ -280,10 +288,9 @@ class RestorePlannerTest {
         List<RestoredTable> tables = fixture.run(FaultInjector.none(), request, control);
         assertThat(tables).extracting(RestoredTable::status).containsExactly("failed");
         assertThat(tables.get(0).error())
-                .contains(
-                        "Table 'users' exists already, so it was not restored."
-                + " To keep it, give the restored one another name with rename, or set restore_mode to"
-                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
+                .contains("Table 'users' exists already, so it was not restored."
+                        + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                        + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
         assertThat(fixture.contents(RestoreFixture.USERS)).containsEntry("shards/0/log", "appeared");
         fixture.assertSettled("a table appeared");
     }
@@ -301,7 +308,11 @@ class RestorePlannerTest {
                 edit("\"token\":\"token\"", "\"token\":\"another\"");
             }
             assertThat(fixture.run(FaultInjector.none()))
-                    .allMatch(table -> table.error().equals(Optional.of("Backup b1 has been deleted or replaced since the restore began. Restore another backup.")));
+                    .allMatch(
+                            table -> table.error()
+                                    .equals(
+                                            Optional.of(
+                                                    "Backup b1 has been deleted or replaced since the restore began. Restore another backup.")));
             assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(fixture.before.get(RestoreFixture.ORDERS));
             fixture.assertSettled("gone");
             sharedStore.replace(MANIFEST, manifest);

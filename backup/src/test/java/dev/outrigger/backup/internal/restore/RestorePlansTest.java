@@ -89,6 +89,7 @@ class RestorePlansTest {
                 .doesNotContain("format_version");
         byte[] later =
                 sample.replace("\"format_version\":2", "\"format_version\":3").getBytes(UTF_8);
-        assertThatThrownBy(() -> RestorePlan.decode(later)).hasMessage("the plan has the format_version 3 of a later version");
+        assertThatThrownBy(() -> RestorePlan.decode(later))
+                .hasMessage("the plan has the format_version 3 of a later version");
     }
 }

@@ -229,8 +229,9 @@ class SoundCopiesTest {
     void anOperatorMustConfirmTheDeletionOfTheEarlierBackupAndThenTheOlderOnesStay() throws Exception {
         find("b3", "b4");
         assertThatThrownBy(() -> delete("b3", false))
-                .hasMessage("Backup 'b3' is not deleted, since " + REASON
-                        + ". Find out first which content is right. With last=true it is deleted all the same, and that copy may be lost for good.");
+                .hasMessage(
+                        "Backup 'b3' is not deleted, since " + REASON
+                                + ". Find out first which content is right. With last=true it is deleted all the same, and that copy may be lost for good.");
         delete("b3", true);
         assertThat(afterRetention()).containsExactly("b4", "b2", "b1");
     }

@@ -85,9 +85,10 @@ class TaskCrashTest {
 
         assertThat(manual.current(task).state()).isEqualTo(TaskState.FAILED);
         assertThat(manual.current(task).attempts()).isEqualTo(5);
-        assertThat(manual.current(task).lastError()).hasValue("The process has ended during each attempt at this job."
-                + " Find out why it has crashed or was killed, for example for lack of memory."
-                + " Then request the job again.");
+        assertThat(manual.current(task).lastError())
+                .hasValue("The process has ended during each attempt at this job."
+                        + " Find out why it has crashed or was killed, for example for lack of memory."
+                        + " Then request the job again.");
         assertThat(manual.queue().stats().failed()).containsEntry("long", 1L);
     }
 

@@ -177,7 +177,8 @@ class TaskQueueTest {
 
         assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
         assertThat(manual.current(task).lastError())
-                .hasValue("The job has failed with an unexpected error. Search the log of this node for the id of the job.");
+                .hasValue(
+                        "The job has failed with an unexpected error. Search the log of this node for the id of the job.");
     }
 
     /** Last night's backup once failed for good if the heap was full for a moment, and later, for some minutes. */
@@ -197,7 +198,9 @@ class TaskQueueTest {
         }
         assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
         assertThat(manual.current(task).waits()).isEqualTo(10);
-        assertThat(manual.current(task).lastError()).hasValue("This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.");
+        assertThat(manual.current(task).lastError())
+                .hasValue(
+                        "This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.");
         full.set(false);
         manual.tickAfter(Duration.ofMinutes(5));
 
@@ -226,8 +229,9 @@ class TaskQueueTest {
         manual.tick();
 
         assertThat(manual.current(strange).state()).isEqualTo(TaskState.FAILED);
-        assertThat(manual.current(strange).lastError()).hasValue("This node does not know this type of job, which another version of the host has recorded."
-                + " Retry the job with that version, if you still need it.");
+        assertThat(manual.current(strange).lastError())
+                .hasValue("This node does not know this type of job, which another version of the host has recorded."
+                        + " Retry the job with that version, if you still need it.");
         assertThat(manual.handledPayloads()).containsExactly("known");
         assertThat(manual.queue().stats().failed()).containsEntry("unknown", 1L);
     }
@@ -310,7 +314,8 @@ class TaskQueueTest {
         Task task = manual.enqueue("bad", "");
         assertThatThrownBy(() -> manual.queue().retry(task.id()))
                 .isInstanceOf(TaskConflictException.class)
-                .hasMessage("The state of the job is pending. Only a job that has failed or was canceled can be retried.");
+                .hasMessage(
+                        "The state of the job is pending. Only a job that has failed or was canceled can be retried.");
         manual.tick();
         Task retried = manual.queue().retry(task.id());
         assertThat(retried.state()).isEqualTo(TaskState.PENDING);

@@ -54,7 +54,8 @@ class ScrubTest {
                 .extracting(Scrub.Result::backups, Scrub.Result::fine, Scrub.Result::missing, Scrub.Result::corrupt)
                 .containsExactly(4, 17L, 1L, 2L);
         assertThat(result.damaged()).extracting(damaged -> damaged.id().value()).containsExactly("b2", "b3");
-        assertThat(control.messages()).anyMatch(line -> line.startsWith("Backup b2 is damaged (missing files: 1, corrupt files: 1)."));
+        assertThat(control.messages())
+                .anyMatch(line -> line.startsWith("Backup b2 is damaged (missing files: 1, corrupt files: 1)."));
         assertThat(statuses())
                 .containsExactly(
                         EntryStatus.COMPLETED, EntryStatus.DAMAGED, EntryStatus.DAMAGED, EntryStatus.COMPLETED);

@@ -257,8 +257,11 @@ class DirectoryStoreTest extends ObjectStoreContract {
 
         assertThat(DiskErrors.translate(new AccessDeniedException(real + "/b1.json"), DiskErrors.Access.READ, at))
                 .hasMessage("Cannot read " + link + "/b1.json: permission is denied. " + IoCause.DENIED.remedy()
-                        + (System.getProperty("user.name").equals("?") ? "" : " That user is " + System.getProperty("user.name") + "."));
-        assertThat(DiskErrors.translate(new AccessDeniedException(real + "/" + StoreProbe.PREFIX + "1"), DiskErrors.Access.READ, at))
+                        + (System.getProperty("user.name").equals("?")
+                                ? ""
+                                : " That user is " + System.getProperty("user.name") + "."));
+        assertThat(DiskErrors.translate(
+                        new AccessDeniedException(real + "/" + StoreProbe.PREFIX + "1"), DiskErrors.Access.READ, at))
                 .hasMessageStartingWith("Cannot read " + link + ": ");
         assertThat(DiskErrors.translate(new AccessDeniedException(real.toString()), DiskErrors.Access.READ, at))
                 .hasMessageContaining(link + ": permission is denied.");

@@ -98,7 +98,8 @@ class AmazonRulesTest {
         ObjectStore store = store();
         s3.answer(".*", Answer.error(400, "ExpiredToken"));
         assertThat(failure(() -> store.stat(NAME)).describe())
-                .startsWith("Because of an error, the store of backups is not available. The store at " + s3.endpoint() + " answered GetObject")
+                .startsWith("Because of an error, the store of backups is not available. The store at " + s3.endpoint()
+                        + " answered GetObject")
                 .contains("with 400 ExpiredToken: the session token has expired");
         s3.answer(".*", Answer.error(400, "InvalidToken"));
         assertThat(failure(() -> store.stat(NAME)).kind()).isEqualTo(Kind.REFUSED);
@@ -122,8 +123,7 @@ class AmazonRulesTest {
         s3.answer(
                 "ListMultipartUploads",
                 Answer.xml("<ListMultipartUploadsResult><IsTruncated>true</IsTruncated></ListMultipartUploadsResult>"));
-        assertThat(failure(store()::unfinished).describe())
-                .contains("has cut the list of open uploads");
+        assertThat(failure(store()::unfinished).describe()).contains("has cut the list of open uploads");
     }
 
     @Test
@@ -149,7 +149,8 @@ class AmazonRulesTest {
     @Test
     void aBucketThatDemandsAKmsKeyGetsItWithEachObject() throws Exception {
         s3.demandedKey = Optional.of("arn:aws:kms:us-east-1:111122223333:key/1");
-        assertThat(failure(() -> store().probe("n")).reason()).contains("answered PutObject", "403 AccessDenied",  "s3-kms-key");
+        assertThat(failure(() -> store().probe("n")).reason())
+                .contains("answered PutObject", "403 AccessDenied", "s3-kms-key");
 
         ObjectStore store = store(s3.settings().kmsKey(s3.demandedKey.get()), Map.of());
         assertThat(store.probe("n")).isEqualTo(new StoreCapabilities(true, true));
@@ -158,7 +159,8 @@ class AmazonRulesTest {
         // Otherwise only shards above one part would fail.
         s3.policy = (action, resource) -> !action.equals("kms:Decrypt");
         assertThat(failure(() -> store.probe("n")).reason())
-                .contains("answered GetObject", "403 AccessDenied", "Give them the permission kms:Decrypt on that key.");
+                .contains(
+                        "answered GetObject", "403 AccessDenied", "Give them the permission kms:Decrypt on that key.");
     }
 
     @Test

@@ -151,7 +151,7 @@ class ListingOrderTest {
                         StoreException.class,
                         e -> assertThat(e.describe())
                                 .endsWith(
- "sends the pages of a listing out of order, so backups could be overlooked."
+                                        "sends the pages of a listing out of order, so backups could be overlooked."
                                                 + " Copy the backups to a bucket that sorts its listings by name, and use that one."));
     }
 }

@@ -158,8 +158,7 @@ class NonCompliantStoreTest {
     @Test
     void theProbeDetectsIgnoredWrites() {
         proxy.plan((step, nth) -> step == RequestType.PUT ? Fault.IGNORED : Fault.NONE);
-        assertThatThrownBy(() -> store.probe("node-1"))
-                .hasMessageContaining("as it was just written");
+        assertThatThrownBy(() -> store.probe("node-1")).hasMessageContaining("as it was just written");
     }
 
     private List<String> listFive(Fault fault) throws Exception {
@@ -190,6 +189,7 @@ class NonCompliantStoreTest {
         proxy.plan((step, nth) -> step == RequestType.LIST_UPLOADS ? Fault.UPLOADS_CUT : Fault.NONE);
         assertThatThrownBy(() -> store.removeUnfinished("", true))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("has cut the list of open uploads (ListMultipartUploads), and does not name its next page.");
+                .hasMessageContaining(
+                        "has cut the list of open uploads (ListMultipartUploads), and does not name its next page.");
     }
 }

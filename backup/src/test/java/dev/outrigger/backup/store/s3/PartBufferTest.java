@@ -108,6 +108,6 @@ class PartBufferTest {
                 .asString()
                 .startsWith("This node cannot keep parts of uploads in its state directory: ")
                 .matches(StoreException::describesWait)
- .doesNotContain(directory.toString());
+                .doesNotContain(directory.toString());
     }
 }

@@ -74,6 +74,7 @@ class ProxiesTest {
     @ValueSource(strings = {"socks5://me:hunter2@p:1", "http://p:99999", "http://", "http://p:1/path"})
     void aMalformedProxyIsRefusedWithoutItsText(String url) {
         assertThatThrownBy(() -> proxy("HTTPS_PROXY=" + url, "https", "store"))
-                .hasMessage("The proxy in HTTPS_PROXY is malformed, so no request was sent. Write it as in http://host:3128; SOCKS is not supported.");
+                .hasMessage(
+                        "The proxy in HTTPS_PROXY is malformed, so no request was sent. Write it as in http://host:3128; SOCKS is not supported.");
     }
 }

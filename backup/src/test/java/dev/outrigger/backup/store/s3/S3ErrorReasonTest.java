@@ -31,7 +31,8 @@ class S3ErrorReasonTest {
                 S3ProxyClients.settings(endpoint).attempts(1).build())) {
             ObjectStore store = new S3Store(connection, new S3Location("backups", "p"));
             assertThatThrownBy(() -> store.putIfAbsent(new ObjectName("a"), new byte[1]))
-                    .hasMessageStartingWith("The store at " + endpoint + " answered HeadObject for s3://backups/p with 503: ");
+                    .hasMessageStartingWith(
+                            "The store at " + endpoint + " answered HeadObject for s3://backups/p with 503: ");
         } finally {
             server.stop(0);
         }

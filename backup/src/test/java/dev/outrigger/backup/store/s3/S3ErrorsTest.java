@@ -71,10 +71,14 @@ class S3ErrorsTest {
         SdkException chain = SdkClientException.create("none of the providers");
         S3Location location = new S3Location("backups", "p");
 
-        assertThat(S3Errors.translate(new NoCredentialsException("Set them.", false, chain), S3Operation.PUT_OBJECT, location))
+        assertThat(S3Errors.translate(
+                        new NoCredentialsException("Set them.", false, chain), S3Operation.PUT_OBJECT, location))
                 .hasNoCause()
                 .hasStackTraceContaining("none of the providers");
-        assertThat(S3Errors.translate(new NoCredentialsException("The log has the error.", false, chain), S3Operation.PUT_OBJECT, location))
+        assertThat(S3Errors.translate(
+                        new NoCredentialsException("The log has the error.", false, chain),
+                        S3Operation.PUT_OBJECT,
+                        location))
                 .hasRootCause(chain);
     }
 

@@ -310,7 +310,9 @@ class S3FaultTest {
         proxy.plan((step, nth) -> step == RequestType.ABORT ? Fault.IGNORED : Fault.NONE);
         ObjectSink sink = store.create(NAME, ObjectStoreContract.MAX_BYTES);
         sink.write(LARGE);
-        assertThatThrownBy(sink::close).isInstanceOf(IOException.class).hasMessageContaining("still has parts of the upload");
+        assertThatThrownBy(sink::close)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("still has parts of the upload");
         assertThat(direct.removeUnfinished("shard-0", false)).isEqualTo(1);
     }
 
@@ -344,7 +346,8 @@ class S3FaultTest {
         proxy.plan((step, nth) -> Fault.STALLED);
         assertThatThrownBy(() -> store.list("", "", 1))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("ListObjectsV2 for " + location + " has failed at " + proxy.endpoint() + ": there was no answer in time.");
+                .hasMessageStartingWith("ListObjectsV2 for " + location + " has failed at " + proxy.endpoint()
+                        + ": there was no answer in time.");
     }
 
     @Test
@@ -352,7 +355,8 @@ class S3FaultTest {
         proxy.plan((step, nth) -> Fault.NOT_IMPLEMENTED);
         assertThatThrownBy(() -> store.putIfAbsent(NAME, SMALL))
                 .isInstanceOf(ConditionalPutUnsupportedException.class)
-                .hasMessageContaining("with 501 NotImplemented: it has no conditional writes. Use a store that honours If-None-Match");
+                .hasMessageContaining(
+                        "with 501 NotImplemented: it has no conditional writes. Use a store that honours If-None-Match");
         assertThat(store.probe("node-1")).isEqualTo(new StoreCapabilities(false, true));
         try (S3Connection accepted = S3ProxyClients.connect(S3ProxyClients.settings(proxy.endpoint())
                 .allowUnconditionalStore()

@@ -138,8 +138,10 @@ class S3StoreTest extends ObjectStoreContract {
             ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.putIfAbsent(NAME, HELLO))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("PutObject for s3://backups/" + prefix + " with 403 SignatureDoesNotMatch: the secret key is wrong");
-            assertThatThrownBy(() -> store.stat(NAME)).hasMessageContaining("GetObject for s3://backups/" + prefix + " with 403 SignatureDoesNotMatch");
+                    .hasMessageContaining("PutObject for s3://backups/" + prefix
+                            + " with 403 SignatureDoesNotMatch: the secret key is wrong");
+            assertThatThrownBy(() -> store.stat(NAME))
+                    .hasMessageContaining("GetObject for s3://backups/" + prefix + " with 403 SignatureDoesNotMatch");
             current.set(S3ProxyClients.CREDENTIALS);
             store.putIfAbsent(NAME, HELLO);
         }
@@ -158,14 +160,15 @@ class S3StoreTest extends ObjectStoreContract {
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(StoreException.class)
                     .hasMessageStartingWith("There are no credentials for ")
- .hasMessageContaining("The application has failed to supply its own S3 keys");
+                    .hasMessageContaining("The application has failed to supply its own S3 keys");
         }
     }
 
     @Test
     void aMissingBucketIsReportedAsMissing() {
         ObjectStore store = new S3Store(CONNECTION.get(), new S3Location("nobodys", "p"));
-        String message = " 404 NoSuchBucket: the bucket does not exist. Create it, or correct the location or s3-endpoint.";
+        String message =
+                " 404 NoSuchBucket: the bucket does not exist. Create it, or correct the location or s3-endpoint.";
         assertThatThrownBy(() -> store.putIfAbsent(NAME, HELLO)).hasMessageEndingWith(message);
         assertThatThrownBy(() -> store.list("", "", 1)).hasMessageEndingWith(message);
         assertThatThrownBy(() -> store.probe("node-1")).isInstanceOf(IOException.class);
@@ -181,9 +184,8 @@ class S3StoreTest extends ObjectStoreContract {
             ObjectStore store = new S3Store(connection, new S3Location(S3Proxy.BUCKET, prefix));
             assertThatThrownBy(() -> store.stat(NAME))
                     .isInstanceOf(IOException.class)
-                    .hasMessage(
-                            "Cannot connect to http://127.0.0.1:1 for s3://backups/" + prefix
- + ": the connection is refused. Check s3-endpoint, and that the store is running.");
+                    .hasMessage("Cannot connect to http://127.0.0.1:1 for s3://backups/" + prefix
+                            + ": the connection is refused. Check s3-endpoint, and that the store is running.");
         }
     }
 

@@ -193,7 +193,7 @@ class SdkEndpointTest {
 
             assertThatThrownBy(() -> list(settings, "AWS_ENDPOINT_URL=" + s3.endpoint()))
                     .hasMessageStartingWith("The store at " + s3.endpoint())
- .hasMessageEndingWith("Set s3-region to other.");
+                    .hasMessageEndingWith("Set s3-region to other.");
             assertThat(s3.calls).hasSize(1);
         }
     }

@@ -188,8 +188,7 @@ public final class BackupTool {
         } else {
             line.getUsageMessage(Ansi.OFF).lines().forEach(output::line);
             if (!help) {
-                throw new ToolException(
-                        ExitCode.USAGE, "No command is given. Use " + COMMANDS + ".");
+                throw new ToolException(ExitCode.USAGE, "No command is given. Use " + COMMANDS + ".");
             }
         }
     }

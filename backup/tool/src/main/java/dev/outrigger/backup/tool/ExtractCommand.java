@@ -42,7 +42,8 @@ final class ExtractCommand extends LocationCommand {
     @Override
     void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
         if (file != null && !selection.isShard()) {
-            throw new ToolException(ExitCode.USAGE, "--file needs --table and --shard. The command 'show --files' lists them.");
+            throw new ToolException(
+                    ExitCode.USAGE, "--file needs --table and --shard. The command 'show --files' lists them.");
         }
         Path directory = new TypedPaths(invocation).path("--to", to);
         try {
@@ -51,7 +52,8 @@ final class ExtractCommand extends LocationCommand {
         } catch (StoreException e) {
             throw e;
         } catch (IOException e) { // Each failure of the location has the other type.
-            throw ToolException.unwritable(directory, e, "Then run the command again, or use another directory in --to.");
+            throw ToolException.unwritable(
+                    directory, e, "Then run the command again, or use another directory in --to.");
         }
     }
 

@@ -92,7 +92,8 @@ final class Extraction implements PartReceiver, AutoCloseable {
         if (Files.exists(directory.resolve(MARKER))) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    name + " has an extraction that runs or is incomplete. Wait for it, or give an empty or new directory.");
+                    name
+                            + " has an extraction that runs or is incomplete. Wait for it, or give an empty or new directory.");
         }
         if (Files.exists(directory) && !isEmpty(directory)) {
             throw new ToolException(ExitCode.USAGE, name + " is not empty. Give an empty or new directory.");

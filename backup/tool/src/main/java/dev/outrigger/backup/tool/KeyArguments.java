@@ -55,8 +55,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
         if (signingFiles.contains(STANDARD_INPUT) && identityFiles.contains(STANDARD_INPUT)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    SIGNING_KEY + " and " + IDENTITY
-                            + " both read the standard input. Give a file for one of them.");
+                    SIGNING_KEY + " and " + IDENTITY + " both read the standard input. Give a file for one of them.");
         }
         try {
             return new KeyArguments(
@@ -78,7 +77,8 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
 
     private static Signing signingOf(List<KeyFile.Content> files) {
         List<SigningKeyFile> keys = new ArrayList<>();
-        files.forEach(file -> keys.add(new SigningKeyFile(files.size() == 1 ? "the key" : name("key", keys.size(), files.size()), file)));
+        files.forEach(file -> keys.add(
+                new SigningKeyFile(files.size() == 1 ? "the key" : name("key", keys.size(), files.size()), file)));
         return new Signing(keys, false, SIGNING_KEY, "leave out " + SIGNING_KEY);
     }
 

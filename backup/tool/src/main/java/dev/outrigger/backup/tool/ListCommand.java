@@ -119,7 +119,11 @@ final class ListCommand extends LocationCommand {
         }
         try {
             repository.manifests().read(backup.id());
-            return new Row(backup, "unread", NOT_CHECKED, Optional.of("The manifest has just changed. Run the command again."));
+            return new Row(
+                    backup,
+                    "unread",
+                    NOT_CHECKED,
+                    Optional.of("The manifest has just changed. Run the command again."));
         } catch (BadManifestException e) {
             String status = e.kind() == BadManifestException.Kind.NEWER_FORMAT
                     ? "newer_format"
@@ -240,11 +244,12 @@ final class ListCommand extends LocationCommand {
 
     /** A damaged backup is a line of the list. But a script must notice a list with gaps, and a key that is of no use here. */
     private static void requireTrustworthy(OpenLocation at, List<BackupEntry> all, List<Row> rows) throws IOException {
-        List<String> unread = all.stream().flatMap(backup -> backup.error().stream()).toList();
+        List<String> unread =
+                all.stream().flatMap(backup -> backup.error().stream()).toList();
         if (!unread.isEmpty()) {
             throw new ToolException(
                     ExitCode.STORE,
-                    "The store has not returned " + Wording.count(unread.size(),  "manifest")
+                    "The store has not returned " + Wording.count(unread.size(), "manifest")
                             + ", so the list may lack the best backup. "
                             + ToolException.reword(unread.get(0)));
         }

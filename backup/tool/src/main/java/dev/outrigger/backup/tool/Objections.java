@@ -80,8 +80,8 @@ final class Objections {
 
     private Optional<Objection> damaged(PastBackup backup) {
         return history.listing().isDamaged(backup.id())
-                ? Optional.of(
-                        new Objection(ExitCode.DAMAGED, "damaged", subject(backup) + " is damaged, as a node has found"))
+                ? Optional.of(new Objection(
+                        ExitCode.DAMAGED, "damaged", subject(backup) + " is damaged, as a node has found"))
                 : Optional.empty();
     }
 
@@ -124,7 +124,8 @@ final class Objections {
                 return Optional.of(new Objection(
                         ExitCode.NEEDS_ID,
                         "lacks " + tables(lacking),
-                        subject(backup) + " was made on request, and lacks " + tables(lacking) + " of " + name(earlier)));
+                        subject(backup) + " was made on request, and lacks " + tables(lacking) + " of "
+                                + name(earlier)));
             }
             if (earlier.content().get().isScheduled()) {
                 break;

@@ -61,12 +61,10 @@ final class OpenLocation {
         } catch (NoSuchFileException e) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    name + " does not exist. Check the path, and that its disk is mounted. A bucket is written s3://bucket/prefix.");
+                    name
+                            + " does not exist. Check the path, and that its disk is mounted. A bucket is written s3://bucket/prefix.");
         } catch (IOException e) {
-            throw new ToolException(
-                    ExitCode.STORE,
-                    ToolException.explain(name + " cannot be read", e),
-                    e);
+            throw new ToolException(ExitCode.STORE, ToolException.explain(name + " cannot be read", e), e);
         }
     }
 
@@ -118,7 +116,8 @@ final class OpenLocation {
                 invocation
                         .err()
                         .println((invocation.terminal() ? "\n" : "") + BackupTool.NAME
-                                + ": The download waits, and then continues where it is. " + ToolException.reword(reason));
+                                + ": The download waits, and then continues where it is. "
+                                + ToolException.reword(reason));
             }
         }));
     }
@@ -162,7 +161,8 @@ final class OpenLocation {
         if (!manifest.status().isBackup()) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "Backup " + id.clientId() + " " + Deletion.describe(manifest) + ". The file " + new BackupNames(id).manifest()
+                    "Backup " + id.clientId() + " " + Deletion.describe(manifest) + ". The file "
+                            + new BackupNames(id).manifest()
                             + " only records that. Choose another backup from those that the command list shows.");
         }
         reportSignature(id);
@@ -206,7 +206,8 @@ final class OpenLocation {
         reportBackupsBelow();
         return new ToolException(
                 ExitCode.NOT_FOUND,
-                "There is no backup '" + id + "' at " + location + ". Check the location, and give an id that the command list shows.");
+                "There is no backup '" + id + "' at " + location
+                        + ". Check the location, and give an id that the command list shows.");
     }
 
     BackupsBelow reportBackupsBelow() throws IOException {
@@ -233,12 +234,14 @@ final class OpenLocation {
             case UNSIGNED ->
                 new ToolException(
                         ExitCode.SIGNATURE,
-                        "A signing key is given, but " + backup + " is not signed. It is older than the key, or somebody has"
+                        "A signing key is given, but " + backup
+                                + " is not signed. It is older than the key, or somebody has"
                                 + " changed it. Only if you are sure that it is older, " + signing.remedyForUnsigned()
                                 + ". The tool then accepts a forged backup too.");
             case WRONG_SIGNATURE ->
                 new ToolException(
-                        ExitCode.SIGNATURE, "The signature of " + backup + " does not fit the key. " + remedyForKey(id));
+                        ExitCode.SIGNATURE,
+                        "The signature of " + backup + " does not fit the key. " + remedyForKey(id));
         };
     }
 

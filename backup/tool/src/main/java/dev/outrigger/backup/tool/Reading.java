@@ -101,7 +101,8 @@ final class Reading {
                 .toList();
         output.array("findings");
         found.forEach(finding -> report(output, finding));
-        List<Finding> unread = found.stream().filter(finding -> finding.state().equals(UNREAD)).toList();
+        List<Finding> unread =
+                found.stream().filter(finding -> finding.state().equals(UNREAD)).toList();
         String ofAll = " of " + Wording.count(parts.size(), "file");
         int damaged = found.size() - unread.size();
         if (found.stream().anyMatch(finding -> finding.reason().endsWith(CorruptArchiveException.LATER_VERSION))) {
@@ -113,7 +114,8 @@ final class Reading {
         if (damaged > 0) {
             throw new ToolException(
                     ExitCode.DAMAGED,
-                    "Backup " + backup.id().clientId() + " is damaged: " + damaged + ofAll + (damaged == 1 ? " is" : " are")
+                    "Backup " + backup.id().clientId() + " is damaged: " + damaged + ofAll
+                            + (damaged == 1 ? " is" : " are")
                             + " missing or corrupt. Use another backup for that data, or put back intact copies of the files.");
         }
         if (!unread.isEmpty()) {
@@ -130,7 +132,8 @@ final class Reading {
         BackupPart part = finding.part();
         output.line(finding.state() + ": " + part.file().name() + " (table "
                 + part.table().name() + ", "
-                + part.shard().map(shard -> "shard " + shard.describe()).orElse("metadata") + "): " + BackupFile.sentence(finding.reason()));
+                + part.shard().map(shard -> "shard " + shard.describe()).orElse("metadata") + "): "
+                + BackupFile.sentence(finding.reason()));
         output.element(json -> json.field("file", part.file().name().value())
                 .field("table", part.table().name().value())
                 .anyField("shard", part.shard().map(ManifestShard::id).orElse(null))
@@ -172,7 +175,9 @@ final class Reading {
             if (repository.stat(new BackupNames(backup.id()).manifest()).isEmpty()) {
                 throw failure;
             }
-            findings.put(part.file().name(), new Finding(part, UNREAD, ToolException.describe(failure), Optional.of(failure)));
+            findings.put(
+                    part.file().name(),
+                    new Finding(part, UNREAD, ToolException.describe(failure), Optional.of(failure)));
         }
     }
 }

@@ -61,8 +61,12 @@ final class RestorableTables {
         try {
             DirectorySchema.of(description);
         } catch (TableException e) {
-            throw new ToolException(ExitCode.DAMAGED, "The list of directories and modes of table " + table + " in backup " + backup.id().clientId()
-                    + " is damaged, or was written by a later version. Use a later version of the tool, or another backup.", e);
+            throw new ToolException(
+                    ExitCode.DAMAGED,
+                    "The list of directories and modes of table " + table + " in backup "
+                            + backup.id().clientId()
+                            + " is damaged, or was written by a later version. Use a later version of the tool, or another backup.",
+                    e);
         }
     }
 

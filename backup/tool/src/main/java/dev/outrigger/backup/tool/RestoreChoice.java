@@ -112,7 +112,10 @@ final class RestoreChoice {
         try {
             WriterHistory history = WriterHistory.read(at, writer.get());
             Candidates candidates = Candidates.find(at, history, Objections.read(at, history), Optional.of(backup));
-            return new ToolException(failure.code(), Sentences.join(String.valueOf(failure.getMessage())) + offer(candidates), failure.getCause());
+            return new ToolException(
+                    failure.code(),
+                    Sentences.join(String.valueOf(failure.getMessage())) + offer(candidates),
+                    failure.getCause());
         } catch (IOException e) {
             output.note(
                     "The other backups cannot be listed. " + ToolException.of(e).getMessage());
@@ -128,7 +131,8 @@ final class RestoreChoice {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
                     "Backup " + name + " was made by writer '" + writer.get() + "', not by '"
-                            + request.writerName().orElseThrow() + "'. To restore it all the same, leave out --writer.");
+                            + request.writerName().orElseThrow()
+                            + "'. To restore it all the same, leave out --writer.");
         }
         List<TableName> failed = PastBackup.failedTables(backup);
         if (!failed.isEmpty()) {
@@ -152,7 +156,9 @@ final class RestoreChoice {
         if (objection.isPresent()) {
             throw new ToolException(
                     objection.get().code(),
-                    Sentences.join("Cannot restore the newest backup of writer '" + writer + "'", objection.get().message())
+                    Sentences.join(
+                                    "Cannot restore the newest backup of writer '" + writer + "'",
+                                    objection.get().message())
                             + offer(Candidates.find(at, history, objections, Optional.empty())));
         }
         history.gapsAfter(newest).stream()

@@ -94,7 +94,8 @@ final class RestoreReport {
 
     /** @param unfinished says what can be done about the restore that remains, if there is one */
     void failed(Optional<String> unfinished) {
-        unfinished.ifPresent(text -> output.note(Sentences.join("A restore is unfinished, so the node does not start", text)));
+        unfinished.ifPresent(
+                text -> output.note(Sentences.join("A restore is unfinished, so the node does not start", text)));
         noteSetAside(Optional.empty());
     }
 

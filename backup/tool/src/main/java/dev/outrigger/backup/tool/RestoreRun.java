@@ -89,12 +89,14 @@ final class RestoreRun {
                 return Optional.empty();
             }
             if (IoCause.of(e) != IoCause.UNKNOWN) {
-                throw node.refusal(IoCause.of(e).explain("may have an unfinished restore, but its record cannot be read"));
+                throw node.refusal(
+                        IoCause.of(e).explain("may have an unfinished restore, but its record cannot be read"));
             }
-            throw node.refusal(Sentences.join(
-                    "has an unfinished restore that this tool cannot finish",
-                    ToolException.reason(e),
-                    "To begin again, add --replace and leave out --if-empty. The tool then moves existing tables aside."));
+            throw node.refusal(
+                    Sentences.join(
+                            "has an unfinished restore that this tool cannot finish",
+                            ToolException.reason(e),
+                            "To begin again, add --replace and leave out --if-empty. The tool then moves existing tables aside."));
         }
     }
 
@@ -135,7 +137,10 @@ final class RestoreRun {
             Optional<UnfinishedRestore> unfinished = UnfinishedRestore.read(tables.own());
             return unfinished.isPresent() ? Optional.of(describeWaysOut(unfinished.get())) : Optional.empty();
         } catch (IOException e) {
-            return Optional.of(IoCause.of(e) == IoCause.UNKNOWN ? ToolException.reason(e) : IoCause.of(e).explain("Its record cannot be read"));
+            return Optional.of(
+                    IoCause.of(e) == IoCause.UNKNOWN
+                            ? ToolException.reason(e)
+                            : IoCause.of(e).explain("Its record cannot be read"));
         }
     }
 
@@ -188,7 +193,8 @@ final class RestoreRun {
     private void restoreNothing(boolean hadRecord) {
         if (hadRecord) {
             throw new ToolException(
-                    ExitCode.NOT_FOUND, source.location() + " has no backup to restore in place of the unfinished restore."
+                    ExitCode.NOT_FOUND,
+                    source.location() + " has no backup to restore in place of the unfinished restore."
                             + " Give the location to which the node backs up.");
         }
         report.noBackups();
@@ -265,7 +271,8 @@ final class RestoreRun {
             if (!backup.timestamp().equals(restore.backupTime())) {
                 throw new ToolException(
                         ExitCode.NOT_FOUND,
-                        "Backup " + id.clientId() + " is no longer the backup with which the restore began. Restore another backup.");
+                        "Backup " + id.clientId()
+                                + " is no longer the backup with which the restore began. Restore another backup.");
             }
             at.requireIdentity(backup);
             restoration.stage(at, backup, RestorableTables.describe(at, backup, output), output, invocation);

@@ -29,7 +29,8 @@ final class Selection {
     List<BackupPart> parts(Manifest backup, Output output) {
         if (table == null) {
             if (shard != null) {
-                throw new ToolException(ExitCode.USAGE, "--shard needs --table. The command show lists the tables and their shards.");
+                throw new ToolException(
+                        ExitCode.USAGE, "--shard needs --table. The command show lists the tables and their shards.");
             }
             reportFailedTables(backup, output);
             return BackupPart.of(backup);

@@ -43,12 +43,14 @@ final class StoppedNode implements AutoCloseable {
      *
      * @param refusesTables whether the command will fail if the directory has tables
      */
-    static StoppedNode find(Path directory, boolean isOneTable, boolean refusesTables, Location location, Consumer<String> steps)
+    static StoppedNode find(
+            Path directory, boolean isOneTable, boolean refusesTables, Location location, Consumer<String> steps)
             throws IOException {
         if (!Files.isDirectory(existingAround(directory)) && !Files.isSymbolicLink(directory)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    TypedPaths.show(existingAround(directory)) + " is no directory. Give the data directory of the node in --to.");
+                    TypedPaths.show(existingAround(directory))
+                            + " is no directory. Give the data directory of the node in --to.");
         }
         StoppedNode node = new StoppedNode(directory, isOneTable, location, tables(directory, isOneTable, steps));
         node.reserve();
@@ -65,7 +67,9 @@ final class StoppedNode implements AutoCloseable {
                     steps);
         } catch (IOException e) {
             throw new ToolException(
-                    ExitCode.USAGE, Sentences.join("The directory in --to cannot be used", reword(String.valueOf(e.getMessage()))), e);
+                    ExitCode.USAGE,
+                    Sentences.join("The directory in --to cannot be used", reword(String.valueOf(e.getMessage()))),
+                    e);
         }
     }
 
@@ -130,7 +134,8 @@ final class StoppedNode implements AutoCloseable {
     /** The tables of a restore that is not finished need no option. */
     private boolean hasTablesToReplace() {
         try {
-            return !Files.exists(UnfinishedRestore.file(tables.own())) && !tables.tables().isEmpty();
+            return !Files.exists(UnfinishedRestore.file(tables.own()))
+                    && !tables.tables().isEmpty();
         } catch (IOException e) {
             return false; // The next run reports it.
         }
@@ -166,9 +171,13 @@ final class StoppedNode implements AutoCloseable {
     private static String reword(String obstacle) {
         return obstacle.replace("Start the node in another directory", "Run the tool in another directory")
                 .replace("; until then, restore the table under another name", "")
-                .replace("Restore the table under another name, with rename in the request", "If it is a file or holds backups, move it away. Otherwise get the table's files with the command extract")
+                .replace(
+                        "Restore the table under another name, with rename in the request",
+                        "If it is a file or holds backups, move it away. Otherwise get the table's files with the command extract")
                 .replace(", or use another name", "")
-                .replace("Use a name without a slash, and without a dot at its start", "Get its files with the command extract")
+                .replace(
+                        "Use a name without a slash, and without a dot at its start",
+                        "Get its files with the command extract")
                 .replace(
                         "Stop the node, move the files of the engine into a new directory within the present one,"
                                 + " and start the node with that directory",
@@ -233,7 +242,8 @@ final class StoppedNode implements AutoCloseable {
 
     /** Returns a failure whose message begins with the directory. */
     ToolException refusal(String predicate) {
-        return new ToolException(ExitCode.USAGE, Sentences.join("The directory " + TypedPaths.show(directory) + " (--to) " + predicate));
+        return new ToolException(
+                ExitCode.USAGE, Sentences.join("The directory " + TypedPaths.show(directory) + " (--to) " + predicate));
     }
 
     @Override

@@ -44,9 +44,12 @@ final class ToolException extends RuntimeException {
         if (failure instanceof StoreException store) {
             return new ToolException(ExitCode.STORE, describe(store), failure);
         }
-        return new ToolException(ExitCode.FAILED, failure instanceof IOException io
+        return new ToolException(
+                ExitCode.FAILED,
+                failure instanceof IOException io
                         ? explain("The tool has failed", io)
-                        : "The tool has failed unexpectedly. Run it again with --verbose, and report what that prints.", failure);
+                        : "The tool has failed unexpectedly. Run it again with --verbose, and report what that prints.",
+                failure);
     }
 
     /** Describes a failure of the directory of {@code --to}. */

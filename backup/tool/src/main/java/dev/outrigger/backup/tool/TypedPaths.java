@@ -49,12 +49,15 @@ record TypedPaths(Invocation invocation) {
                 : typed;
         if (hasLostCharacters(text)) {
             throw new ToolException(
-                    ExitCode.USAGE, "The path in " + name + " has a character that Java cannot decode. Give it in UTF-8, and set LC_ALL=C.UTF-8.");
+                    ExitCode.USAGE,
+                    "The path in " + name
+                            + " has a character that Java cannot decode. Give it in UTF-8, and set LC_ALL=C.UTF-8.");
         }
         try {
             return withoutDots(resolve(invocation.directory(), text));
         } catch (IOException e) {
-            throw new ToolException(ExitCode.USAGE, ToolException.explain("Cannot follow a symbolic link in " + name, e), e);
+            throw new ToolException(
+                    ExitCode.USAGE, ToolException.explain("Cannot follow a symbolic link in " + name, e), e);
         }
     }
 

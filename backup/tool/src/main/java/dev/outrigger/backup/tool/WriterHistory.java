@@ -100,8 +100,8 @@ final class WriterHistory {
         }
         if (manifest.isEmpty() && !isLocked) {
             // The lock comes before the index entry, and goes only when there is a manifest or a tombstone.
-            BadManifestException missing = new BadManifestException("The manifest " + new BackupNames(id).manifest() + " of backup "
-                    + id.clientId() + " is missing. " + BadManifestException.Kind.MALFORMED.remedy());
+            BadManifestException missing = new BadManifestException("The manifest " + new BackupNames(id).manifest()
+                    + " of backup " + id.clientId() + " is missing. " + BadManifestException.Kind.MALFORMED.remedy());
             return Optional.of(new PastBackup(id, sequence, true, Optional.empty(), Optional.of(missing)));
         }
         if (manifest.filter(found -> found.status().isBackup()).isEmpty()) {

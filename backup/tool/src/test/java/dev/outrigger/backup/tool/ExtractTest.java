@@ -150,8 +150,7 @@ class ExtractTest extends ToolTestBase {
         backups.backup("b1", backups.table("b1", "deep", List.of(List.of(TestBackups.file(tooLong, "x")))));
 
         run("verify backups b1").succeeded();
-        run("extract backups b1 --to out")
-                .failed(ExitCode.TARGET, "Cannot write to", "says nothing about the backup");
+        run("extract backups b1 --to out").failed(ExitCode.TARGET, "Cannot write to", "says nothing about the backup");
         assertThat(tree("out")).isEmpty();
     }
 

@@ -150,8 +150,7 @@ class IncrementalTest extends ToolTestBase {
             assertThat(tool(line.formatted(at) + KEYS)
                             .failed(ExitCode.DAMAGED, "is damaged: 1 of")
                             .out())
-                    .contains(
-                            state + ": shard-0-notes-tuesday.pieces (table notes, shard 0 (part-0)): File " + piece);
+                    .contains(state + ": shard-0-notes-tuesday.pieces (table notes, shard 0 (part-0)): File " + piece);
         }
 
         tool("verify " + at + " monday" + KEYS).failed(ExitCode.DAMAGED, "is damaged");

@@ -46,7 +46,9 @@ class ReleasedToolRestoreTest {
 
     @Test
     void aTableThatIsNotVerifiedIsFetchedAgainFromTheRecordedBackup() throws IOException {
-        finish(DirectoryTables.builder(samples.resolve("staging"), table -> {}, table -> {}), "--writer node-1 --if-empty --to staging");
+        finish(
+                DirectoryTables.builder(samples.resolve("staging"), table -> {}, table -> {}),
+                "--writer node-1 --if-empty --to staging");
 
         assertThat(steps).contains("stage users");
         assertThat(samples.resolve("staging/orders/rows")).hasContent("monday");
@@ -57,7 +59,8 @@ class ReleasedToolRestoreTest {
     @Test
     void verifiedTablesArePutInPlaceAndTheOldOnesStayAside() throws IOException {
         JsonObject result = finish(
-                DirectoryTables.builder(samples.resolve("moving"), table -> {}, table -> {}), "--writer node-1 --if-empty --to moving");
+                DirectoryTables.builder(samples.resolve("moving"), table -> {}, table -> {}),
+                "--writer node-1 --if-empty --to moving");
 
         assertThat(steps).noneMatch(step -> step.startsWith("stage "));
         for (String table : List.of("orders", "users")) {
@@ -70,8 +73,8 @@ class ReleasedToolRestoreTest {
     void theFilesBesideASingleTableAreFound() throws IOException {
         Path table = samples.resolve("one-table/data");
 
-        JsonObject result =
-                finish(DirectoryTables.oneTable(table, name -> {}, name -> {}), "single --one-table --to one-table/data");
+        JsonObject result = finish(
+                DirectoryTables.oneTable(table, name -> {}, name -> {}), "single --one-table --to one-table/data");
 
         assertThat(steps).noneMatch(step -> step.startsWith("stage "));
         assertThat(table.resolve("rows")).hasContent("single");
@@ -81,8 +84,9 @@ class ReleasedToolRestoreTest {
     private JsonObject finish(DirectoryTablesBuilder node, String options) throws IOException {
         assertThatIOException().isThrownBy(node::open);
 
-        JsonObject result =
-                ToolSampleWriter.restore(samples, options, steps::add).succeeded().json();
+        JsonObject result = ToolSampleWriter.restore(samples, options, steps::add)
+                .succeeded()
+                .json();
 
         assertThat(result.optionalBoolean("resumed")).contains(true);
         node.open().close();

@@ -61,7 +61,8 @@ class RestoreFromBucketTest extends ChoiceTestBase {
 
     @Test
     void aMissingBucketOrAnOutageIsNoEmptyLocation() {
-        tool(FROM_BUCKET.replace("//backups", "//absent")).failed(ExitCode.STORE, "404", "Check that the bucket exists", "--s3-endpoint");
+        tool(FROM_BUCKET.replace("//backups", "//absent"))
+                .failed(ExitCode.STORE, "404", "Check that the bucket exists", "--s3-endpoint");
         bucket.close();
         tool(FROM_BUCKET).failed(ExitCode.STORE, "connect");
     }

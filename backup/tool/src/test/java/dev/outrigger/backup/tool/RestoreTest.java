@@ -155,7 +155,9 @@ class RestoreTest extends RestoreTestBase {
     void aNameThatNoDirectoryTableHasIsRefusedBeforeAnythingChanges(String name) throws Exception {
         backUp("b1", name, "orders");
 
-        assertThat(restore("b1").failed(ExitCode.USAGE, "cannot take this backup", name, "command extract").err())
+        assertThat(restore("b1")
+                        .failed(ExitCode.USAGE, "cannot take this backup", name, "command extract")
+                        .err())
                 .as("the tool cannot rename a table")
                 .doesNotContain("another name", "Use a name");
         Files.createDirectories(data(""));
@@ -200,7 +202,8 @@ class RestoreTest extends RestoreTestBase {
         run(command + "clash --replace").failed(ExitCode.USAGE, "it holds backups");
         run(command + "one --one-table --replace").failed(ExitCode.USAGE, "contains the location");
         Files.createSymbolicLink(home.resolve("link"), backups.directory);
-        run("restore link one --to node/data --one-table --replace").failed(ExitCode.USAGE, "(--to) cannot take this backup");
+        run("restore link one --to node/data --one-table --replace")
+                .failed(ExitCode.USAGE, "(--to) cannot take this backup");
         run(command + "b1 --if-empty").succeeded();
 
         assertThat(data("orders/a.txt")).hasContent("b1");

@@ -70,8 +70,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
         for (JmxBean bean : present) {
             JmxBean same = first.putIfAbsent(bean.identity(), bean);
             if (same != null) {
-                String message =
-                        "They would have the names and labels of the MBean '" + same.name()
+                String message = "They would have the names and labels of the MBean '" + same.name()
                         + "', which is served. Exclude one of the two MBeans.";
                 others.add(bean.failed(new UnservableException(message)));
             }

@@ -51,8 +51,9 @@ public final class JmxFamilies {
         String series = sample.family.name() + sample.series.labels();
         return new FailedFamily(
                 name,
-                new UnservableException("Several MBeans or rows give the series " + series
-                        + ", and only the first is served. Exclude the others, or write a rule with labels that differ."));
+                new UnservableException(
+                        "Several MBeans or rows give the series " + series
+                                + ", and only the first is served. Exclude the others, or write a rule with labels that differ."));
     }
 
     /** Returns the families sorted by name, and then a {@link FailedFamily} for each loss. The caller may change the list. */

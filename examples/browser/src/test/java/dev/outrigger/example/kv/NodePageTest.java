@@ -145,7 +145,8 @@ class NodePageTest {
                 "The backup of 20",
                 " failed. The node has no table",
                 "Once the cause is gone");
-        browser.await(() -> browser.text("#facts").contains("The latest backup (just now) failed. The node has no table"));
+        browser.await(
+                () -> browser.text("#facts").contains("The latest backup (just now) failed. The node has no table"));
 
         browser.click("Backups");
         browser.await(() -> browser.text("#latest-failure").contains(" failed. The node has no table"));

@@ -159,7 +159,8 @@ final class BadInputTest {
     @Test
     void aBodyOf65KiBIs413() {
         String large = "{\"value\":\"" + "x".repeat(65 * 1024) + "\"}";
-        assertRefused(send("PUT", SECRET, WRITER + JSON, large), 413, "Shorten the request body to at most 65536 bytes.");
+        assertRefused(
+                send("PUT", SECRET, WRITER + JSON, large), 413, "Shorten the request body to at most 65536 bytes.");
     }
 
     @Test
@@ -183,13 +184,19 @@ final class BadInputTest {
                     "key: malformed (expected: [A-Za-z0-9._-]{1,128}, no leading or trailing dot, no '..')");
         }
         // Dots in a path are not resolved: no route has this path.
-        assertRefused(send("PUT", "/api/v1/secrets/../x", WRITER + JSON, "{\"value\":\"x\"}"), 404, "No route has this path. Check the path and the port, and that the route is enabled.");
+        assertRefused(
+                send("PUT", "/api/v1/secrets/../x", WRITER + JSON, "{\"value\":\"x\"}"),
+                404,
+                "No route has this path. Check the path and the port, and that the route is enabled.");
     }
 
     @Test
     void twoTokensAreNone() {
         String answer = send("DELETE", SECRET, WRITER + WRITER, "");
-        assertRefused(answer, 401, "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
+        assertRefused(
+                answer,
+                401,
+                "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
                         + " TOKEN', or a client certificate if it uses those.");
         assertThat(answer).contains("\r\nWWW-Authenticate: Bearer realm=\"outrigger\"\r\n");
         assertRefused(
@@ -211,7 +218,7 @@ final class BadInputTest {
                     send("GET", "/api/v1/status", "Authorization: Bearer " + token + "\r\n", ""),
                     401,
                     "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
-                        + " TOKEN', or a client certificate if it uses those.");
+                            + " TOKEN', or a client certificate if it uses those.");
         }
     }
 

@@ -94,9 +94,10 @@ class EncryptingNodeTest {
                 "OUTRIGGER_BACKUP_IDENTITY_FILE=" + identity)) {
             assertThat(node.post("/api/v1/backup", request("")).statusCode()).isEqualTo(200);
 
-            assertThat(restore(node).body()).contains(identity + " (backup-identity-file): it has more than 1 MiB", FIRST.recipient());
-            await().untilAsserted(
-                            () -> assertThat(node.get("/api/v1/status").body()).contains(identity + " (backup-identity-file): it has more than 1 MiB"));
+            assertThat(restore(node).body())
+                    .contains(identity + " (backup-identity-file): it has more than 1 MiB", FIRST.recipient());
+            await().untilAsserted(() -> assertThat(node.get("/api/v1/status").body())
+                    .contains(identity + " (backup-identity-file): it has more than 1 MiB"));
         }
     }
 

@@ -170,7 +170,9 @@ class RecoveryAnswersTest {
         host = builder ->
                 builder.gate(ReadinessGate.closed("recovery", "no log")).statusLine("note", () -> "of the host");
         start("mq-1");
-        awaitText("DEGRADED  " + LOST + " (see 'outrigger-note' below)", "why the node cannot read them (often a wrong signing key)");
+        awaitText(
+                "DEGRADED  " + LOST + " (see 'outrigger-note' below)",
+                "why the node cannot read them (often a wrong signing key)");
     }
 
     @Test

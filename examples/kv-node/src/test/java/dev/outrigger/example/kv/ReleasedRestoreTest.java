@@ -135,7 +135,8 @@ final class ReleasedRestoreTest {
         for (int start = 0; start < 2; start++) {
             start();
             await().untilAsserted(() -> assertThat(admin.get(CHECK).body())
-                    .contains("\"unhealthy\"", "Its plan cannot be read: " + file + ".\"", "request the restore again"));
+                    .contains(
+                            "\"unhealthy\"", "Its plan cannot be read: " + file + ".\"", "request the restore again"));
             await().until(sidecar::isReady);
             assertThat(admin.get("/api/v1/status").body()).contains("Not well: backup-state");
         }

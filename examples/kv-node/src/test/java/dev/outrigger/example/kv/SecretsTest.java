@@ -99,7 +99,8 @@ class SecretsTest {
                 "");
 
         assertThat(outcome.code()).isEqualTo(2);
-        assertThat(outcome.output()).contains("kv-node: The sidecar does not listen on 0.0.0.0:0, since other machines");
+        assertThat(outcome.output())
+                .contains("kv-node: The sidecar does not listen on 0.0.0.0:0, since other machines");
     }
 
     @Test

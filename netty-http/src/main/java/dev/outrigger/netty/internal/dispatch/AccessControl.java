@@ -62,8 +62,10 @@ public final class AccessControl {
 
     private Principal requirePrincipal(RequestHead head, Access access) {
         Principal caller = authenticate(head)
-                .orElseThrow(() -> Problem.of(401, "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
-                        + " TOKEN', or a client certificate if it uses those.")
+                .orElseThrow(() -> Problem.of(
+                                401,
+                                "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
+                                        + " TOKEN', or a client certificate if it uses those.")
                         .withHeader("WWW-Authenticate", challenge)
                         .asException());
         if (!caller.permission().permits(access)) {

@@ -58,7 +58,9 @@ public record AddressFilter(List<IpRange> allowed, List<IpRange> trustedProxies)
     }
 
     public static Problem forbidden() {
-        return Problem.of(403, "This address may not call this server. Call from an allowed address, or have this"
-                + " one added to the allowlist.");
+        return Problem.of(
+                403,
+                "This address may not call this server. Call from an allowed address, or have this"
+                        + " one added to the allowlist.");
     }
 }

@@ -41,9 +41,10 @@ public record Dispatcher(EndpointTable endpointTable, AccessControl accessContro
                 head,
                 endpoint,
                 route.isPresent() ? route.get().access() : endpoint.routes().access());
-        return route.orElseThrow(() -> Problem.of(405, "This path does not take this method. Use one that the Allow header lists.")
-                .withHeader("Allow", endpoint.routes().allow())
-                .asException());
+        return route.orElseThrow(
+                () -> Problem.of(405, "This path does not take this method. Use one that the Allow header lists.")
+                        .withHeader("Allow", endpoint.routes().allow())
+                        .asException());
     }
 
     /** Calls a handler. Runs on the thread of the route's lane. */
@@ -80,7 +81,10 @@ public record Dispatcher(EndpointTable endpointTable, AccessControl accessContro
                 .with("path", request.path())
                 .cause(cause)
                 .log("Request " + request.requestId() + " to " + request.path() + " failed");
-        return Problem.of(500, "The request has failed in the node. Search the node's log for this request_id to"
-                + " find the cause.").toResponse(request.requestId());
+        return Problem.of(
+                        500,
+                        "The request has failed in the node. Search the node's log for this request_id to"
+                                + " find the cause.")
+                .toResponse(request.requestId());
     }
 }

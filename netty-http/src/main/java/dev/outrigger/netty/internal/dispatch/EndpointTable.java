@@ -123,7 +123,9 @@ public final class EndpointTable {
 
     private Endpoint lookUp(RequestHead head, String rawPath) {
         RouteMatch match = table.match(rawPath)
-                .orElseThrow(() -> Problem.notFound("No route has this path. Check the path and the port, and that the route is enabled.").asException());
+                .orElseThrow(() -> Problem.notFound(
+                                "No route has this path. Check the path and the port, and that the route is enabled.")
+                        .asException());
         head.setMatchedPath(match.path(), match.parameters());
         return endpoint(match.routes());
     }

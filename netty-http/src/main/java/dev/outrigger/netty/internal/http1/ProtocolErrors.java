@@ -13,31 +13,38 @@ public final class ProtocolErrors {
     }
 
     static ProblemException targetTooLong(int limitBytes) {
-        return Problem.of(414, "Shorten the path and query to at most " + limitBytes + " bytes.").asException();
+        return Problem.of(414, "Shorten the path and query to at most " + limitBytes + " bytes.")
+                .asException();
     }
 
     static ProblemException headerTooLarge(String limit) {
-        return Problem.of(431, "Shorten the request header to at most " + limit + ".").asException();
+        return Problem.of(431, "Shorten the request header to at most " + limit + ".")
+                .asException();
     }
 
     static ProblemException bodyTooLarge(int limitBytes) {
-        return Problem.of(413, "Shorten the request body to at most " + limitBytes + " bytes.").asException();
+        return Problem.of(413, "Shorten the request body to at most " + limitBytes + " bytes.")
+                .asException();
     }
 
     public static ProblemException requestTimeout() {
-        return Problem.of(408, "The request was not complete in time. Send it again, without pauses.").asException();
+        return Problem.of(408, "The request was not complete in time. Send it again, without pauses.")
+                .asException();
     }
 
     static ProblemException unknownExpectation() {
-        return Problem.of(417, "Send no Expect header, or only Expect: 100-continue.").asException();
+        return Problem.of(417, "Send no Expect header, or only Expect: 100-continue.")
+                .asException();
     }
 
     static ProblemException unknownMethod() {
-        return Problem.of(501, "The method is unknown. Use a standard one in capitals, such as GET.").asException();
+        return Problem.of(501, "The method is unknown. Use a standard one in capitals, such as GET.")
+                .asException();
     }
 
     static ProblemException unknownTransferCoding() {
-        return Problem.of(501, "Send the body with Content-Length, or with only Transfer-Encoding: chunked.").asException();
+        return Problem.of(501, "Send the body with Content-Length, or with only Transfer-Encoding: chunked.")
+                .asException();
     }
 
     static ProblemException unknownVersion() {

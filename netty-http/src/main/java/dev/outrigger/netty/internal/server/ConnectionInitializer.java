@@ -47,7 +47,8 @@ final class ConnectionInitializer {
     void acceptFailed(Throwable cause) {
         IoCause known = IoCause.of(cause);
         warnings.warn(
-                RateLimitedWarnings.Kind.ACCEPT_FAILED, known == IoCause.OPEN_FILES ? known.clause() : cause.toString());
+                RateLimitedWarnings.Kind.ACCEPT_FAILED,
+                known == IoCause.OPEN_FILES ? known.clause() : cause.toString());
     }
 
     private void reject(Channel channel, RemotePeer peer) {

@@ -65,7 +65,8 @@ public enum EventTransport {
             } catch (NoClassDefFoundError e) {
                 throw new SidecarStartException(
                         "This version of netty-transport has no Unix domain sockets. Update Netty to 4.1.110"
-                                + " or newer, or use its epoll transport.", e);
+                                + " or newer, or use its epoll transport.",
+                        e);
             }
         }
 

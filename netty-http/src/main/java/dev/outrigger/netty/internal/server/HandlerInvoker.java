@@ -82,7 +82,8 @@ final class HandlerInvoker {
     }
 
     static Response busyResponse(RequestHead head) {
-        return Problem.busy("The node is busy with too many requests. Try again in a second.", 1).toResponse(head.requestId());
+        return Problem.busy("The node is busy with too many requests. Try again in a second.", 1)
+                .toResponse(head.requestId());
     }
 
     /** This response has no audit event, since nothing was changed. */

@@ -85,19 +85,22 @@ final class HttpListener {
     static String whyNoPort(Throwable cause) {
         String text = String.valueOf(cause.getMessage());
         if (text.contains("already in use")) {
-            return "the port is in use. Stop the process that listens there, or give the sidecar another port" + PORT_SETTING;
+            return "the port is in use. Stop the process that listens there, or give the sidecar another port"
+                    + PORT_SETTING;
         } else if (text.contains("assign requested address") || text.contains("Address not available")) {
             return "this machine does not have that address. Give the sidecar one that it has" + ADDRESS_SETTING;
         } else if (text.contains("Permission denied")) {
-            return "this user may not open the port. Give the sidecar a port of 1024 or higher that the system allows" + PORT_SETTING;
+            return "this user may not open the port. Give the sidecar a port of 1024 or higher that the system allows"
+                    + PORT_SETTING;
         } else if (cause instanceof UnsupportedAddressTypeException) {
             return "this JVM has no IPv6. Give the sidecar an IPv4 address" + ADDRESS_SETTING;
         }
         IoCause known = IoCause.of(cause);
         return known == IoCause.OPEN_FILES
                 ? known.clause() + ". " + known.remedy()
-                : "the system reports " + cause + ". Check that the port is free, that this user may open it, and that this machine has"
-            + " the address.";
+                : "the system reports " + cause
+                        + ". Check that the port is free, that this user may open it, and that this machine has"
+                        + " the address.";
     }
 
     private static String whyNoSocket(Exception failure) {

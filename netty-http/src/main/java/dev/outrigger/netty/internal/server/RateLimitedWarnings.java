@@ -25,20 +25,26 @@ public final class RateLimitedWarnings {
 
     /** The kinds of warnings. */
     enum Kind {
-        ADDRESS_NOT_ALLOWED("A connection was refused: the client's address is not on the allowlist",
+        ADDRESS_NOT_ALLOWED(
+                "A connection was refused: the client's address is not on the allowlist",
                 "If it should have access, add it to allowed-addresses, or to allow(...) of its listener."),
-        PLAIN_TEXT_ON_TLS_PORT("A connection was refused: the client does not use TLS, and this port requires it",
+        PLAIN_TEXT_ON_TLS_PORT(
+                "A connection was refused: the client does not use TLS, and this port requires it",
                 "Use https:// in the client."),
-        TLS_ON_PLAIN_TEXT_PORT("A connection was refused: the client uses TLS, and this port does not",
+        TLS_ON_PLAIN_TEXT_PORT(
+                "A connection was refused: the client uses TLS, and this port does not",
                 "Use http:// in the client, or set certificate-file and key-file."),
-        HANDSHAKE_FAILED("A TLS handshake failed",
+        HANDSHAKE_FAILED(
+                "A TLS handshake failed",
                 "Check that the client trusts this node's certificate, that both share a protocol and"
-                + " a cipher, and that the client sends a trusted certificate if one is required."),
-        CERTIFICATE_NOT_TRUSTED("A connection was closed: the client's certificate is not trusted any more",
+                        + " a cipher, and that the client sends a trusted certificate if one is required."),
+        CERTIFICATE_NOT_TRUSTED(
+                "A connection was closed: the client's certificate is not trusted any more",
                 "It has expired, or its authority was removed. Give the client a new certificate."),
-        ACCEPT_FAILED("A connection could not be accepted",
+        ACCEPT_FAILED(
+                "A connection could not be accepted",
                 "If too many files are open, raise the limit of the process (ulimit -n). The node"
-                + " tries again by itself.");
+                        + " tries again by itself.");
 
         private final String message;
         private final String remedy;

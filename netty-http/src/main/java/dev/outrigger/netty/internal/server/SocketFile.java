@@ -88,7 +88,8 @@ final class SocketFile {
         }
         int mode = (int) Files.getAttribute(path, "unix:mode", NOFOLLOW_LINKS);
         if ((mode & TYPE_MASK) != SOCKET_TYPE) {
-            throw new TakenException("a file that is no socket has this path. Choose another path, or move that file away.");
+            throw new TakenException(
+                    "a file that is no socket has this path. Choose another path, or move that file away.");
         }
         if (isAnswered()) {
             throw new TakenException("another process listens on it." + IN_USE_REMEDY);
@@ -122,8 +123,11 @@ final class SocketFile {
                 Files.delete(path);
             }
         } catch (IOException e) {
-            LOG.warn("Cannot delete the socket file {}. The next start replaces it if it may write to the"
-                    + " directory.", path, e);
+            LOG.warn(
+                    "Cannot delete the socket file {}. The next start replaces it if it may write to the"
+                            + " directory.",
+                    path,
+                    e);
         }
     }
 

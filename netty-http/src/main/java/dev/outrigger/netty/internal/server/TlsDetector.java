@@ -22,7 +22,8 @@ import javax.net.ssl.SSLException;
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
 
-    private static final Problem TLS_REQUIRED = Problem.badRequest("This port speaks TLS only. Use https:// in the URL.");
+    private static final Problem TLS_REQUIRED =
+            Problem.badRequest("This port speaks TLS only. Use https:// in the URL.");
 
     private final TlsSource source;
     private final ServerContext context;

@@ -104,7 +104,10 @@ public final class Pem {
                 } else if (!line.startsWith("#")) {
                     boolean encrypted = i + 1 < lines.size() && lines.get(i + 1).startsWith("Proc-Type:");
                     faults.add(
-                            place + (encrypted ? ENCRYPTED : "The PEM block is damaged or cut off. Copy it again, from -----BEGIN to -----END."));
+                            place
+                                    + (encrypted
+                                            ? ENCRYPTED
+                                            : "The PEM block is damaged or cut off. Copy it again, from -----BEGIN to -----END."));
                 }
             }
             if (line.contains("B\0E\0G\0I\0N")) {
@@ -128,7 +131,8 @@ public final class Pem {
         try {
             return Base64.getMimeDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new UnusableFileException(place + "The PEM block is not valid Base64. Copy it again, with all its characters.");
+            throw new UnusableFileException(
+                    place + "The PEM block is not valid Base64. Copy it again, with all its characters.");
         }
     }
 

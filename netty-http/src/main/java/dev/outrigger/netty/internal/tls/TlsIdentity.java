@@ -121,8 +121,11 @@ public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {
                 .map(certificate -> certificate.getSubjectX500Principal().toString())
                 .toList();
         if (!skipped.isEmpty()) {
-            LOG.warn("{} has certificates that are not in the chain of the server's certificate, and are"
-                    + " not sent: {}. Remove them, or add the certificate that links them to the chain.", file, skipped);
+            LOG.warn(
+                    "{} has certificates that are not in the chain of the server's certificate, and are"
+                            + " not sent: {}. Remove them, or add the certificate that links them to the chain.",
+                    file,
+                    skipped);
         }
         return chain;
     }

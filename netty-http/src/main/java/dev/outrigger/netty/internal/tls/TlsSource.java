@@ -76,15 +76,16 @@ public final class TlsSource {
         List<Path> identityFiles = identity.files();
         List<Path> files = new ArrayList<>(identityFiles);
         trust.ifPresent(source -> files.addAll(source.files()));
-        WatchedFiles<Context> content = WatchedFiles.read("certificates", "TLS certificates and key", files, contents -> {
-            Optional<X509ExtendedTrustManager> clients = Optional.empty();
-            if (trust.isPresent()) {
-                List<byte[]> authorities = contents.subList(identityFiles.size(), contents.size());
-                clients = Optional.of(trust.get().parser().parse(authorities));
-            }
-            TlsIdentity.Keys keys = identity.parser().parse(contents.subList(0, identityFiles.size()));
-            return newContext(keys, clients, certificateRequired, algorithms);
-        });
+        WatchedFiles<Context> content =
+                WatchedFiles.read("certificates", "TLS certificates and key", files, contents -> {
+                    Optional<X509ExtendedTrustManager> clients = Optional.empty();
+                    if (trust.isPresent()) {
+                        List<byte[]> authorities = contents.subList(identityFiles.size(), contents.size());
+                        clients = Optional.of(trust.get().parser().parse(authorities));
+                    }
+                    TlsIdentity.Keys keys = identity.parser().parse(contents.subList(0, identityFiles.size()));
+                    return newContext(keys, clients, certificateRequired, algorithms);
+                });
         return new TlsSource(content, certificateRequired, clock, files.isEmpty() ? List.of() : List.of(content));
     }
 

@@ -52,10 +52,12 @@ public record TlsTrust(List<Path> files, WatchedFiles.Parser<X509ExtendedTrustMa
                 .filter(X509ExtendedTrustManager.class::isInstance)
                 .map(X509ExtendedTrustManager.class::cast)
                 .findFirst()
-                .orElseThrow(() -> new UnusableFileException("This Java has no X.509 trust manager. Check its security providers."));
+                .orElseThrow(() -> new UnusableFileException(
+                        "This Java has no X.509 trust manager. Check its security providers."));
         if (manager.getAcceptedIssuers().length == 0) {
-            throw new UnusableFileException("Found no trusted certificate in the trust store. Add the authority of the clients,"
-                    + " or give the password of the store.");
+            throw new UnusableFileException(
+                    "Found no trusted certificate in the trust store. Add the authority of the clients,"
+                            + " or give the password of the store.");
         }
         return manager;
     }

@@ -21,9 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AsyncResponseTest {
 
     private static final String FIELDS = " HTTP/1.1\r\nHost: a\r\nX-Request-Id: r-1\r\n\r\n";
-    private static final String FAILED =
-            ExpectedResponses.problem(500, "Internal Server Error", "", "", "The request has failed in the node. Search the node's log for this request_id to"
-                        + " find the cause.", "r-1");
+    private static final String FAILED = ExpectedResponses.problem(
+            500,
+            "Internal Server Error",
+            "",
+            "",
+            "The request has failed in the node. Search the node's log for this request_id to" + " find the cause.",
+            "r-1");
 
     private final CompletableFuture<Response> stage = new CompletableFuture<>();
     private final AtomicInteger asked = new AtomicInteger();

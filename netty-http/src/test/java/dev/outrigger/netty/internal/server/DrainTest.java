@@ -59,7 +59,12 @@ final class DrainTest {
         }
         assertThat(server.exchange("GET /none HTTP/1.1\r\nHost: a\r\nX-Request-Id: r-1\r\n\r\n"))
                 .isEqualTo(ExpectedResponses.problem(
-                        404, "Not Found", "", ExpectedResponses.CLOSE_HEADER, "No route has this path. Check the path and the port, and that the route is enabled.", "r-1"));
+                        404,
+                        "Not Found",
+                        "",
+                        ExpectedResponses.CLOSE_HEADER,
+                        "No route has this path. Check the path and the port, and that the route is enabled.",
+                        "r-1"));
     }
 
     @Test

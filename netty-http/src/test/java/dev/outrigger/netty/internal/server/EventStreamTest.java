@@ -227,8 +227,13 @@ final class EventStreamTest {
         });
         assertThat(server.exchange(get))
                 .isEqualTo(ExpectedResponses.problem(
-                        500, "Internal Server Error", "", ExpectedResponses.CLOSE_HEADER, "The request has failed in the node. Search the node's log for this request_id to"
-                        + " find the cause.", "r-1"));
+                        500,
+                        "Internal Server Error",
+                        "",
+                        ExpectedResponses.CLOSE_HEADER,
+                        "The request has failed in the node. Search the node's log for this request_id to"
+                                + " find the cause.",
+                        "r-1"));
         served.set(sink -> null);
         assertThat(server.exchange(get)).startsWith("HTTP/1.1 500 ");
     }

@@ -123,8 +123,13 @@ final class HandlerInvokerTest {
             });
             assertThat(server.exchange(get(path)))
                     .isEqualTo(ExpectedResponses.problem(
-                            500, "Internal Server Error", "", ExpectedResponses.CLOSE_HEADER, "The request has failed in the node. Search the node's log for this request_id to"
-                        + " find the cause.", "r-1"));
+                            500,
+                            "Internal Server Error",
+                            "",
+                            ExpectedResponses.CLOSE_HEADER,
+                            "The request has failed in the node. Search the node's log for this request_id to"
+                                    + " find the cause.",
+                            "r-1"));
         }
         assertThat(server.exchange(TestServer.LAST_PING)).isEqualTo(ExpectedResponses.LAST_PONG);
     }

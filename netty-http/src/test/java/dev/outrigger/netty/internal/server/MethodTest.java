@@ -86,25 +86,40 @@ final class MethodTest {
     @Test
     void anotherMethodOfAProbeIsNotAllowed() {
         assertThat(answer("POST /ping HTTP/1.1", ""))
-                .isEqualTo(problem(405, "Method Not Allowed", "Allow: GET, HEAD, OPTIONS\r\n", "This path does not take this method. Use one that the Allow header lists."));
+                .isEqualTo(problem(
+                        405,
+                        "Method Not Allowed",
+                        "Allow: GET, HEAD, OPTIONS\r\n",
+                        "This path does not take this method. Use one that the Allow header lists."));
     }
 
     @Test
     void thePermissionIsCheckedBeforeTheMethod() {
-        String unauthorised = problem(401, "Unauthorized", CHALLENGE, "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
+        String unauthorised = problem(
+                401,
+                "Unauthorized",
+                CHALLENGE,
+                "A valid token is needed. Send one that this node accepts as 'Authorization: Bearer"
                         + " TOKEN', or a client certificate if it uses those.");
         assertThat(answer("POST /items HTTP/1.1", "")).isEqualTo(unauthorised);
         assertThat(answer("GET /jobs HTTP/1.1", "")).isEqualTo(unauthorised);
         assertThat(answer("POST /items HTTP/1.1", token("read-me")))
                 .isEqualTo(problem(
-                        405, "Method Not Allowed", "Allow: GET, HEAD, PUT, DELETE, OPTIONS\r\n", "This path does not take this method. Use one that the Allow header lists."));
+                        405,
+                        "Method Not Allowed",
+                        "Allow: GET, HEAD, PUT, DELETE, OPTIONS\r\n",
+                        "This path does not take this method. Use one that the Allow header lists."));
         assertThat(answer("GET /jobs HTTP/1.1", token("read-me"))).startsWith("HTTP/1.1 403 ");
         assertThat(answer("GET /jobs HTTP/1.1", token("write-me"))).startsWith("HTTP/1.1 405 ");
     }
 
     @Test
     void aPathThatDoesNotExistIsNotFoundByAnybody() {
-        String notFound = problem(404, "Not Found", "", "No route has this path. Check the path and the port, and that the route is enabled.");
+        String notFound = problem(
+                404,
+                "Not Found",
+                "",
+                "No route has this path. Check the path and the port, and that the route is enabled.");
         assertThat(answer("GET /none HTTP/1.1", "")).isEqualTo(notFound);
         assertThat(answer("POST /none HTTP/1.1", token("write-me"))).isEqualTo(notFound);
     }
@@ -119,7 +134,11 @@ final class MethodTest {
     void writeRoutesAcceptOnlyTheWritersToken() {
         assertThat(answer("PUT /items HTTP/1.1", "")).startsWith("HTTP/1.1 401 ");
         assertThat(answer("PUT /items HTTP/1.1", token("read-me")))
-                .isEqualTo(problem(403, "Forbidden", "", "This token or certificate may only read. Use one that has the permission write."));
+                .isEqualTo(problem(
+                        403,
+                        "Forbidden",
+                        "",
+                        "This token or certificate may only read. Use one that has the permission write."));
         assertThat(answer("PUT /items HTTP/1.1", token("write-me")))
                 .isEqualTo("HTTP/1.1 204 No Content\r\n" + ExpectedResponses.COMMON_HEADERS
                         + ExpectedResponses.requestIdHeader("r-1") + ExpectedResponses.CLOSE_HEADER + "\r\n");

@@ -59,6 +59,11 @@ final class RequestIdEchoTest {
     void anErrorHasTheSameIdInHeaderAndBody() {
         assertThat(answer("/none", ""))
                 .isEqualTo(ExpectedResponses.problem(
-                        404, "Not Found", "", ExpectedResponses.CLOSE_HEADER, "No route has this path. Check the path and the port, and that the route is enabled.", "0000000000000000"));
+                        404,
+                        "Not Found",
+                        "",
+                        ExpectedResponses.CLOSE_HEADER,
+                        "No route has this path. Check the path and the port, and that the route is enabled.",
+                        "0000000000000000"));
     }
 }

@@ -154,8 +154,13 @@ final class StreamResponseTest {
         assertThat(server.exchange("GET /stream HTTP/" + version
                         + "\r\nHost: a\r\nConnection: close\r\nX-Request-Id: r-1\r\n\r\n"))
                 .isEqualTo(ExpectedResponses.problem(
-                        500, "Internal Server Error", "", ExpectedResponses.CLOSE_HEADER, "The request has failed in the node. Search the node's log for this request_id to"
-                        + " find the cause.", "r-1"));
+                        500,
+                        "Internal Server Error",
+                        "",
+                        ExpectedResponses.CLOSE_HEADER,
+                        "The request has failed in the node. Search the node's log for this request_id to"
+                                + " find the cause.",
+                        "r-1"));
         awaitClosedOnce("outrigger-scrape-");
     }
 

@@ -122,7 +122,7 @@ final class CertificateBundleTest {
         assertThat(log.lines())
                 .containsExactly("WARN " + bundle()
                         + " has certificates that are not in the chain of the server's certificate, and are not"
-                                + " sent: [CN=other]. Remove them, or add the certificate that links them to the chain.");
+                        + " sent: [CN=other]. Remove them, or add the certificate that links them to the chain.");
     }
 
     @ParameterizedTest
@@ -172,7 +172,8 @@ final class CertificateBundleTest {
         assertThat(log.lines())
                 .satisfiesExactly(
                         first -> assertThat(first).contains(bundle() + ", line " + line + ": The PEM block is damaged"),
-                        second -> assertThat(second).contains("line " + (line + 2) + ": The line has zero bytes, as in UTF-16"));
+                        second -> assertThat(second)
+                                .contains("line " + (line + 2) + ": The line has zero bytes, as in UTF-16"));
     }
 
     @Test

@@ -84,8 +84,7 @@ final class TarEntries {
         }
         switch (header.kind()) {
             case FILE, DIRECTORY -> {}
-            case PAX, LONG_NAME ->
-                throw new CorruptArchiveException("the archive has several headers for one entry");
+            case PAX, LONG_NAME -> throw new CorruptArchiveException("the archive has several headers for one entry");
         }
     }
 

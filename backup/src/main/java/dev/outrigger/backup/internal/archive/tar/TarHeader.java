@@ -176,7 +176,6 @@ public final class TarHeader {
     }
 
     private static CorruptArchiveException unsupported(String what) {
-        return new CorruptArchiveException(
-                "the archive has " + what);
+        return new CorruptArchiveException("the archive has " + what);
     }
 }

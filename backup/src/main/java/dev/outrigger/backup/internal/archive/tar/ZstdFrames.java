@@ -115,7 +115,8 @@ final class ZstdFrames {
     private void readHeader() throws CorruptArchiveException {
         long window = isSingleSegment() ? contentSize() : window(fieldBytes[0] & 0xff);
         if (window < 0 || window > MAX_WINDOW_BYTES) {
-            throw new CorruptArchiveException("the archive has a zstd window of " + Long.toUnsignedString(window) + " bytes, more than the limit of " + MAX_WINDOW_BYTES);
+            throw new CorruptArchiveException("the archive has a zstd window of " + Long.toUnsignedString(window)
+                    + " bytes, more than the limit of " + MAX_WINDOW_BYTES);
         }
         stage = Stage.BLOCK;
         expectedFieldLength = BLOCK_HEADER_BYTES;

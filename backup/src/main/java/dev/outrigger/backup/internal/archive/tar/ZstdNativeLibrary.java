@@ -24,8 +24,9 @@ public final class ZstdNativeLibrary {
                 again.addSuppressed(e);
                 throw new UnsupportedLibraryException(
                         "Cannot load the native library of com.github.luben:zstd-jni, which compresses backups."
-                + " Make java.io.tmpdir or the state directory writable, on a volume that is not mounted noexec."
-                + " If one is, check that the jar has the library for " + System.getProperty("os.name") + " on " + System.getProperty("os.arch") + ".",
+                                + " Make java.io.tmpdir or the state directory writable, on a volume that is not mounted noexec."
+                                + " If one is, check that the jar has the library for " + System.getProperty("os.name")
+                                + " on " + System.getProperty("os.arch") + ".",
                         again);
             }
         }

@@ -48,7 +48,8 @@ public final class ClusterPlanner {
             requireNoConflict(plan);
             T recorded = job.get();
             if (plans.update(plan.restore(), RestorePlan::activated).isEmpty()) {
-                throw new ExplainedException("The restore has not begun, since its plan was removed while the request was handled. Repeat the request.");
+                throw new ExplainedException(
+                        "The restore has not begun, since its plan was removed while the request was handled. Repeat the request.");
             }
             return recorded;
         } catch (RejectedRequestException | IOException | RuntimeException e) {
@@ -71,22 +72,24 @@ public final class ClusterPlanner {
         if (local.isEmpty()) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
-                    "Table '" + target + "' has no shards in this cluster, and the host does not create it in a restore."
-                + " Create the table with the "
+                    "Table '" + target
+                            + "' has no shards in this cluster, and the host does not create it in a restore."
+                            + " Create the table with the "
                             + shards.size() + " shards that it has in the backup, and repeat the request.");
         }
         if (!local.equals(shards)) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
                     "Table '" + target + "' has the shards " + new TreeSet<>(shards) + " in the backup, but "
-                            + new TreeSet<>(local) + " in this cluster. Create a table with the shards of the backup, and restore into it with the"
-                + " field rename.");
+                            + new TreeSet<>(local)
+                            + " in this cluster. Create a table with the shards of the backup, and restore into it with the"
+                            + " field rename.");
         }
         if (!hasReplicas) {
             throw new RejectedRequestException(
                     Reason.UNUSABLE,
                     "A shard of table '" + target + "' is assigned to no member, so it cannot be restored."
-                + " Give each shard a replica, and repeat the request.");
+                            + " Give each shard a replica, and repeat the request.");
         }
     }
 
@@ -105,7 +108,8 @@ public final class ClusterPlanner {
                     throw new RejectedRequestException(
                             Reason.CONFLICT,
                             "Table '" + table.target() + "' is being restored already" + describeMissing(table)
-                                    + ". Wait for that restore, whose job is on member " + other.coordinator().value()
+                                    + ". Wait for that restore, whose job is on member "
+                                    + other.coordinator().value()
                                     + ". If it waits for a member, start that member.");
                 }
             }

@@ -31,7 +31,7 @@ public final class FollowRestoreTask extends RestoreTask {
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final String NO_PLAN_STORE = "The cluster's shared state (PlanStore) does not answer."
-                + " Check that a majority of the members is running and can reach each other.";
+            + " Check that a majority of the members is running and can reach each other.";
 
     /** The job looks for obstacles once in so many poll intervals: every 10 s. */
     private static final int POLLS_PER_CHECK = 20;
@@ -150,7 +150,8 @@ public final class FollowRestoreTask extends RestoreTask {
             String reason = obstacles.describe("The restore waits for");
             throw TaskFailure.waiting(reason + " To stop waiting, cancel the job.", new IOException(reason));
         }
-        String reason = obstacles.describe("The restore must be requested again, since it has waited longer than maxWait for");
+        String reason =
+                obstacles.describe("The restore must be requested again, since it has waited longer than maxWait for");
         LOG.warn("Restore {} has ended. {}", restore, reason);
         Optional<RestorePlan> plan = plans.abort(restore, reason);
         if (plan.isEmpty()) {
@@ -168,8 +169,10 @@ public final class FollowRestoreTask extends RestoreTask {
         return new RestoredTable(
                 table.target(),
                 table.state(),
-                late.isEmpty() ? table.error() : Optional.of("The table is restored, but not yet in place on " + Obstacles.names(late)
-                        + ". Start or repair each of these members, which then finishes by itself."));
+                late.isEmpty()
+                        ? table.error()
+                        : Optional.of("The table is restored, but not yet in place on " + Obstacles.names(late)
+                                + ". Start or repair each of these members, which then finishes by itself."));
     }
 
     /** A cancellation ends the restore. The members continue it if this job fails unexpectedly. */

@@ -32,11 +32,12 @@ record Obstacles(NavigableMap<NodeAddress, String> reasons, boolean blockAll) {
 
     static final Obstacles NONE = new Obstacles(new TreeMap<>(), false);
 
-    private static final String DOWN = "Its sidecar does not answer. Start that member and check that it can be reached, or remove it"
-                + " from the cluster.";
+    private static final String DOWN =
+            "Its sidecar does not answer. Start that member and check that it can be reached, or remove it"
+                    + " from the cluster.";
 
     private static final String NO_PLACEMENT = "Its host cannot tell which members keep the shards."
-                + " Check that a majority of the members is running, and that this one belongs to the cluster.";
+            + " Check that a majority of the members is running, and that this one belongs to the cluster.";
 
     private static final int MAX_THREADS = 16;
 
@@ -55,8 +56,7 @@ record Obstacles(NavigableMap<NodeAddress, String> reasons, boolean blockAll) {
             throws IOException {
         Optional<List<NodeAddress>> busy = withWorkLeft(plan, placement);
         if (busy.isEmpty()) {
-            return new Obstacles(
-                    new TreeMap<>(Map.of(placement.self(), NO_PLACEMENT)), true);
+            return new Obstacles(new TreeMap<>(Map.of(placement.self(), NO_PLACEMENT)), true);
         }
         List<NodeAddress> members = busy.get();
         List<Callable<Optional<String>>> questions = new ArrayList<>();

@@ -352,8 +352,9 @@ public class ClusterRestoreTest {
                 .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
         assertThatThrownBy(() -> new ClusterPlanner(context, n1).publish(plan, () -> "job"))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessage("Table 'orders' is being restored already, not yet on n1, n2, n3."
-                + " Wait for that restore, whose job is on member n2. If it waits for a member, start that member.");
+                .hasMessage(
+                        "Table 'orders' is being restored already, not yet on n1, n2, n3."
+                                + " Wait for that restore, whose job is on member n2. If it waits for a member, start that member.");
         assertThat(fixture.plans.list()).extracting(stored -> stored.restore()).containsExactly(RESTORE);
         fixture.rounds(20, backup);
         fixture.assertRestored("one of two", backup);
@@ -390,7 +391,8 @@ public class ClusterRestoreTest {
         fixture.replicas.get(ORDERS).clear();
         assertThatThrownBy(() -> fixture.members.get(N1).submit(RestoreMode.OVERWRITE))
                 .isInstanceOf(RejectedRequestException.class)
-                .hasMessageStartingWith("Table 'orders' has no shards in this cluster, and the host does not create it in a restore."
-                + " Create the table with the ");
+                .hasMessageStartingWith(
+                        "Table 'orders' has no shards in this cluster, and the host does not create it in a restore."
+                                + " Create the table with the ");
     }
 }

@@ -17,7 +17,7 @@ public final class Observability {
     /** Short, so that the checks are up to date one second after the store has opened. */
     private static final Duration STORE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    private static final String IF_GONE = 
+    private static final String IF_GONE =
             "If its volume is only not mounted, mount it. Restart the node. If the tables are still gone, restore the last backup.";
 
     private final Store store;

@@ -34,7 +34,9 @@ public final class RespProbe implements HealthCheck {
 
     @Override
     public HealthResult check() throws IOException {
-        return address.isPresent() ? ping(address.get()) : HealthResult.unhealthy("The RESP port is not open yet. Wait until the node has started.");
+        return address.isPresent()
+                ? ping(address.get())
+                : HealthResult.unhealthy("The RESP port is not open yet. Wait until the node has started.");
     }
 
     private static HealthResult ping(InetSocketAddress target) throws IOException {
@@ -43,7 +45,10 @@ public final class RespProbe implements HealthCheck {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(PING);
             String answer = new String(socket.getInputStream().readNBytes(PONG.length()), US_ASCII);
-            return answer.equals(PONG) ? HealthResult.healthy() : HealthResult.unhealthy("The RESP port answered " + answer + " to PING. Wait if the node is starting; otherwise see /ready.");
+            return answer.equals(PONG)
+                    ? HealthResult.healthy()
+                    : HealthResult.unhealthy("The RESP port answered " + answer
+                            + " to PING. Wait if the node is starting; otherwise see /ready.");
         }
     }
 }

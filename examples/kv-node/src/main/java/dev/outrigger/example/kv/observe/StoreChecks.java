@@ -31,7 +31,10 @@ final class StoreChecks {
             DatabaseHealth vitals = store.databaseHealth();
             return HealthResult.healthy().withDetail("background_errors", vitals.backgroundErrors());
         } catch (StoreException e) {
-            return e.reason() == Reason.STALLED ? HealthResult.degraded("RocksDB held a write back, because compaction is behind.").withAction(FEWER_WRITES) : failure(e);
+            return e.reason() == Reason.STALLED
+                    ? HealthResult.degraded("RocksDB held a write back, because compaction is behind.")
+                            .withAction(FEWER_WRITES)
+                    : failure(e);
         }
     }
 

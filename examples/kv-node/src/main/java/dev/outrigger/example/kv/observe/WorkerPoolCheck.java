@@ -38,7 +38,8 @@ public final class WorkerPoolCheck implements HealthCheck {
         if (report.hasStuckWorker(STUCK_THRESHOLD)) {
             return HealthResult.unhealthy("A worker has been at one request for "
                             + report.longestStepTime().toSeconds() + " s.")
-                    .withAction("Take a thread dump with jstack to see what it waits for. If this lasts, restart the node.");
+                    .withAction(
+                            "Take a thread dump with jstack to see what it waits for. If this lasts, restart the node.");
         }
         return HealthResult.healthy();
     }

@@ -167,7 +167,8 @@ final class BatchWriter implements AutoCloseable {
 
     private StoreException writeFailed(RocksDBException e) {
         if (lastError.isEmpty()) {
-            LOG.error("Writes fail: {}. Check that the disk of the data directory has space and works.", e.getMessage());
+            LOG.error(
+                    "Writes fail: {}. Check that the disk of the data directory has space and works.", e.getMessage());
         }
         lastError = Optional.of(String.valueOf(e.getMessage()));
         return new StoreException(Reason.FAILED, "the write failed", e);

@@ -63,7 +63,8 @@ record Catalog(List<CatalogEntry> entries) {
             long version = requireLong(json, "version");
             if (version != VERSION) {
                 throw new StoreException(
-                        Reason.UNUSABLE, "The catalog of tables is of version " + version + ", but this node reads only " + VERSION + "."
+                        Reason.UNUSABLE,
+                        "The catalog of tables is of version " + version + ", but this node reads only " + VERSION + "."
                                 + StoreException.OTHER_VERSION);
             }
             JsonObject tables = requireObject(json, "tables");
@@ -73,7 +74,10 @@ record Catalog(List<CatalogEntry> entries) {
             }
             return new Catalog(entries);
         } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new StoreException(Reason.UNUSABLE, "The catalog of tables is damaged (" + e.getMessage() + ")." + StoreException.DAMAGED, e);
+            throw new StoreException(
+                    Reason.UNUSABLE,
+                    "The catalog of tables is damaged (" + e.getMessage() + ")." + StoreException.DAMAGED,
+                    e);
         }
     }
 

@@ -39,8 +39,11 @@ public final class NativeLibrary {
             }
             RocksDB.loadLibrary();
         } catch (IOException | UnsatisfiedLinkError e) {
-            throw new StoreException(Reason.UNUSABLE, "RocksDB's native library does not load: " + e.getMessage() + ". Set " + DIRECTORY_VARIABLE
-                            + " to a directory that is writable, has space and is not mounted with noexec.", e);
+            throw new StoreException(
+                    Reason.UNUSABLE,
+                    "RocksDB's native library does not load: " + e.getMessage() + ". Set " + DIRECTORY_VARIABLE
+                            + " to a directory that is writable, has space and is not mounted with noexec.",
+                    e);
         }
     }
 }

@@ -73,7 +73,8 @@ final class Recovery {
             database.rocks().put(FORMAT_KEY, FORMAT);
         } else if (!Arrays.equals(found, FORMAT)) {
             throw new StoreException(
-                    Reason.UNUSABLE, "The data is of format " + new String(found, UTF_8) + ", but this node reads only format 1."
+                    Reason.UNUSABLE,
+                    "The data is of format " + new String(found, UTF_8) + ", but this node reads only format 1."
                             + StoreException.OTHER_VERSION);
         }
     }
@@ -85,7 +86,9 @@ final class Recovery {
         List<String> unknown =
                 unnamed.stream().filter(name -> !isKnownFamily(name)).toList();
         if (!unknown.isEmpty()) {
-            throw new StoreException(Reason.UNUSABLE, "The data has column families of another version: " + unknown + "." + StoreException.OTHER_VERSION);
+            throw new StoreException(
+                    Reason.UNUSABLE,
+                    "The data has column families of another version: " + unknown + "." + StoreException.OTHER_VERSION);
         }
         if (!unnamed.isEmpty()) {
             LOG.info("Dropping the column families of an unfinished table swap: {}", unnamed);
@@ -119,7 +122,11 @@ final class Recovery {
         try {
             return new ShardVerifier(database.rocks()).verify(range, family);
         } catch (RocksDBException | IllegalStateException e) {
-            LOG.error("Shard {} of {} is unavailable, because it could not be verified. Check the disk, and restore the table.", range.first(), entry.name(), e);
+            LOG.error(
+                    "Shard {} of {} is unavailable, because it could not be verified. Check the disk, and restore the table.",
+                    range.first(),
+                    entry.name(),
+                    e);
             Shard shard = new Shard(range, family, 0);
             shard.lowerHealth(ShardHealth.UNAVAILABLE);
             return shard;
@@ -129,7 +136,10 @@ final class Recovery {
     /** Returns a column family. Only a family of generation 0 may be missing, before it is first created; otherwise data is lost. */
     private ColumnFamilyHandle family(CatalogEntry entry, String name) throws RocksDBException {
         if (!database.familyNames().contains(name) && entry.generation() > 0) {
-            throw new StoreException(Reason.UNUSABLE, "Data of table " + entry.name() + " is lost: column family " + name + " is missing." + StoreException.DAMAGED);
+            throw new StoreException(
+                    Reason.UNUSABLE,
+                    "Data of table " + entry.name() + " is lost: column family " + name + " is missing."
+                            + StoreException.DAMAGED);
         }
         return database.family(name);
     }

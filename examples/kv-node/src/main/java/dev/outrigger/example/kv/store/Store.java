@@ -57,9 +57,12 @@ public final class Store implements KeySpace, AutoCloseable {
             new Recovery(database).run(listener, this::add);
             state = State.OPEN;
         } catch (RocksDBException | IOException e) {
-            throw new StoreException(Reason.UNUSABLE, "The database cannot be opened: " + e.getMessage()
+            throw new StoreException(
+                    Reason.UNUSABLE,
+                    "The database cannot be opened: " + e.getMessage()
                             + ". Check the free space and the permissions of the data directory. If files are corrupt, move the"
-                            + " directory away, start the node, and restore the last backup.", e);
+                            + " directory away, start the node, and restore the last backup.",
+                    e);
         }
     }
 

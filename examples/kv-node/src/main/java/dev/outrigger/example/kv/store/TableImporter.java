@@ -76,7 +76,9 @@ final class TableImporter {
                 .findFirst()
                 .orElseThrow(() -> new StoreException(
                         Reason.FAILED,
-                        "The backup has the shards of " + name + " as " + shards.stream().map(TableImporter::text).toList() + ", but this node needs " + expectation(name) + ". Restore it under the name that it had in the backup."));
+                        "The backup has the shards of " + name + " as "
+                                + shards.stream().map(TableImporter::text).toList() + ", but this node needs "
+                                + expectation(name) + ". Restore it under the name that it had in the backup."));
     }
 
     private static boolean haveRanges(List<SlotRange> ranges, List<ShardDescription> shards) {

@@ -213,7 +213,8 @@ class RespServerTest {
 
             assertThatThrownBy(() -> RespServer.start(server.server().address(), service, RespLimits.DEFAULT))
                     .isInstanceOf(IOException.class)
-                    .hasMessageStartingWith("The RESP port " + server.server().address().getPort() + " on ")
+                    .hasMessageStartingWith(
+                            "The RESP port " + server.server().address().getPort() + " on ")
                     .hasMessageContaining("Address already in use");
         }
     }

@@ -76,8 +76,9 @@ class RecoveryTest {
         try (DataDirectory first = DataDirectory.open(directory)) {
             assertThatThrownBy(() -> DataDirectory.open(directory))
                     .isInstanceOf(StoreException.class)
-                    .hasMessage("Cannot use the data directory " + first.path() + ": it is in use by another node in this"
-                            + " process. Stop that node, or give this one another directory with --data.");
+                    .hasMessage(
+                            "Cannot use the data directory " + first.path() + ": it is in use by another node in this"
+                                    + " process. Stop that node, or give this one another directory with --data.");
             assertThat(errorOfAnotherProcess()).contains("in use by another process");
         }
         DataDirectory.open(directory).close();
@@ -136,7 +137,9 @@ class RecoveryTest {
         try (Database database = Database.open(directory.resolve("rocksdb"))) {
             database.rocks().put(bytes("format"), bytes("2"));
         }
-        assertThatThrownBy(() -> OpenStore.in(directory)).hasMessage("The data is of format 2, but this node reads only format 1." + StoreException.OTHER_VERSION);
+        assertThatThrownBy(() -> OpenStore.in(directory))
+                .hasMessage(
+                        "The data is of format 2, but this node reads only format 1." + StoreException.OTHER_VERSION);
     }
 
     @Test

@@ -316,7 +316,8 @@ class StoreBackupsTest {
                 whole.description(),
                 whole.shards().subList(0, 7));
 
-        assertThatThrownBy(() -> backups.commit(part)).hasMessageStartingWith("The backup has the shards of lower as [0-63, ");
+        assertThatThrownBy(() -> backups.commit(part))
+                .hasMessageStartingWith("The backup has the shards of lower as [0-63, ");
     }
 
     @Test
@@ -359,10 +360,9 @@ class StoreBackupsTest {
         StagedTable staged = snapshot.stage(backups, "r1", "lower", false);
         assertThatThrownBy(() -> backups.commit(staged))
                 .isInstanceOf(TableExistsException.class)
-                .hasMessage(
-                        "Table 'lower' exists already, so it was not restored."
-                + " To keep it, give the restored one another name with rename, or set restore_mode to"
-                + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
+                .hasMessage("Table 'lower' exists already, so it was not restored."
+                        + " To keep it, give the restored one another name with rename, or set restore_mode to"
+                        + " skip_if_exists. To replace it and lose its present data, set restore_mode to overwrite.");
 
         tables.drop(LOWER);
         backups.commit(staged);

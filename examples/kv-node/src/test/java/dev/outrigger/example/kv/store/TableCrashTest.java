@@ -169,7 +169,9 @@ class TableCrashTest {
         try (Database database = Database.open(directory.resolve("rocksdb"))) {
             database.drop(List.of("slot-0064-g1"));
         }
-        assertThatThrownBy(() -> OpenStore.in(directory)).hasMessage("Data of table lower is lost: column family slot-0064-g1 is missing." + StoreException.DAMAGED);
+        assertThatThrownBy(() -> OpenStore.in(directory))
+                .hasMessage(
+                        "Data of table lower is lost: column family slot-0064-g1 is missing." + StoreException.DAMAGED);
     }
 
     @Test
@@ -178,7 +180,9 @@ class TableCrashTest {
         try (Database database = Database.open(directory.resolve("rocksdb"))) {
             database.rocks().put(Catalog.KEY, "{\"version\":2,\"tables\":{}}".getBytes(UTF_8));
         }
-        assertThatThrownBy(() -> OpenStore.in(directory)).hasMessage("The catalog of tables is of version 2, but this node reads only 1." + StoreException.OTHER_VERSION);
+        assertThatThrownBy(() -> OpenStore.in(directory))
+                .hasMessage("The catalog of tables is of version 2, but this node reads only 1."
+                        + StoreException.OTHER_VERSION);
     }
 
     @Test

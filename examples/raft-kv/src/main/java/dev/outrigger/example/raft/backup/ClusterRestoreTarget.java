@@ -105,7 +105,7 @@ public final class ClusterRestoreTarget implements RestoreTarget {
             if (System.nanoTime() - deadline > 0) {
                 throw new TimeoutException(
                         "The shards " + left.stream().map(ShardDescription::id).toList()
-                        + " were not replaced in time on this node. Check that they have a leader, and that all members are running.");
+                                + " were not replaced in time on this node. Check that they have a leader, and that all members are running.");
             }
             Thread.sleep(POLL_INTERVAL.toMillis());
         }

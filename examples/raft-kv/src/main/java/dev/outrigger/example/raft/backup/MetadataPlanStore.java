@@ -44,9 +44,8 @@ public final class MetadataPlanStore implements PlanStore {
     @Override
     public OptionalLong write(RestoreId restore, long expectedVersion, byte[] content) throws IOException {
         if (content.length > MAX_BYTES) {
-            throw new IOException(
-                    "The plan of restore " + restore + " has " + content.length + " bytes, but only " + MAX_BYTES
-                            + " can be stored. Restore fewer tables at once.");
+            throw new IOException("The plan of restore " + restore + " has " + content.length + " bytes, but only "
+                    + MAX_BYTES + " can be stored. Restore fewer tables at once.");
         }
         return call(() -> metadata.compareAndSet(key(restore), expectedVersion, content))
                 .map(register -> OptionalLong.of(register.version()))

@@ -151,7 +151,9 @@ final class MembershipWorker implements AutoCloseable {
         if (!lastProblem.filter(kind::equals).isPresent() && divisions.phase() == LocalDivisions.Phase.OPEN) {
             lastProblem = Optional.of(kind);
             if (cause instanceof StoreException || cause instanceof IOException) {
-                LOG.info("The list of members cannot be updated now ({}). The node tries again by itself.", cause.getMessage());
+                LOG.info(
+                        "The list of members cannot be updated now ({}). The node tries again by itself.",
+                        cause.getMessage());
             } else {
                 LOG.warn("The list of members cannot be updated. The node tries again by itself.", cause);
             }

@@ -129,8 +129,11 @@ final class NodeIdentity {
             status = MembershipStatus.valueOf(words[1]);
             cluster = words.length > 2 ? Optional.of(ClusterId.parse(words[2])) : Optional.empty();
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException("The file " + file + " is malformed. If the other members are running, move this node's directory away"
-                            + " and start it with --join.", e);
+            throw new IOException(
+                    "The file " + file
+                            + " is malformed. If the other members are running, move this node's directory away"
+                            + " and start it with --join.",
+                    e);
         }
     }
 

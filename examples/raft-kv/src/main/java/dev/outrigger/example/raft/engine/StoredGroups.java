@@ -31,9 +31,8 @@ final class StoredGroups {
         List<Path> known = groups.stream().map(this::directoryOf).toList();
         for (Path group : Directories.list(directory)) {
             if (String.valueOf(group.getFileName()).matches("[0-9a-f-]{36}") && !known.contains(group)) {
-                throw new IOException(
-                        "The data in " + directory + " belongs to a cluster with another name than '" + clusterName
-                                + "'. Use the same --cluster-name as before, or another directory with --data.");
+                throw new IOException("The data in " + directory + " belongs to a cluster with another name than '"
+                        + clusterName + "'. Use the same --cluster-name as before, or another directory with --data.");
             }
         }
     }

@@ -69,7 +69,8 @@ final class RaftClusterProvider implements ClusterProvider {
     public ClusterState state() {
         ClusterState state = readState();
         // A node that stops can no longer read the members, and would take itself for a new one.
-        boolean stops = metadata().filter(view -> view.state() == DivisionState.CLOSED).isPresent();
+        boolean stops =
+                metadata().filter(view -> view.state() == DivisionState.CLOSED).isPresent();
         if (stops && !isRemoved()) {
             return lastState.orElse(state);
         }

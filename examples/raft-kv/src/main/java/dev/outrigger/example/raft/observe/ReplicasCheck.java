@@ -32,12 +32,15 @@ final class ReplicasCheck implements HealthCheck {
     private static HealthResult evaluate(List<String> failed, List<String> healing) {
         if (!failed.isEmpty()) {
             return HealthResult.unhealthy("These replicas have failed: " + String.join(", ", failed) + ".")
-                    .withAction("Check that the disk has space and works, then restart the node. The log names the error.");
+                    .withAction(
+                            "Check that the disk has space and works, then restart the node. The log names the error.");
         }
         return healing.isEmpty()
                 ? HealthResult.healthy()
-                : HealthResult.degraded("These replicas are being fetched from another node: " + String.join(", ", healing) + ".")
-                        .withAction("Wait. If this lasts, check that the disk has space and that the other members are running.");
+                : HealthResult.degraded("These replicas are being fetched from another node: "
+                                + String.join(", ", healing) + ".")
+                        .withAction(
+                                "Wait. If this lasts, check that the disk has space and that the other members are running.");
     }
 
     private static List<String> groupsIn(DivisionState state, List<DivisionView> divisions) {

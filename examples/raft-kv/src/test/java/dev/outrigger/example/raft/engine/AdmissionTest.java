@@ -87,8 +87,9 @@ class AdmissionTest {
 
         assertThatThrownBy(() -> node.admits(
                         List.of(recorded("n2", State.WAITING, "7-8-9"), recorded("n3", State.WAITING, "7-8-9"))))
-                .hasMessage("The data of n1 belongs to cluster 1-2-3, but n2 belongs to cluster 7-8-9. Start n1 with its own"
-                        + " directory, or with an empty one and --join.");
+                .hasMessage(
+                        "The data of n1 belongs to cluster 1-2-3, but n2 belongs to cluster 7-8-9. Start n1 with its own"
+                                + " directory, or with an empty one and --join.");
     }
 
     @ParameterizedTest

@@ -49,7 +49,8 @@ class RaftShardsTest {
 
     @Test
     void aReplicaThatDoesNotServeIsUnavailable() {
-        for (DivisionState state : List.of(DivisionState.OPENING, DivisionState.REPAIRING, DivisionState.FAILED, DivisionState.CLOSED)) {
+        for (DivisionState state :
+                List.of(DivisionState.OPENING, DivisionState.REPAIRING, DivisionState.FAILED, DivisionState.CLOSED)) {
             assertThat(seen(Views.follower(Optional.of("n2"), state, 100)))
                     .containsExactly("0 " + ShardStatus.UNAVAILABLE + " " + Leadership.REMOTE + " 7 100 100");
         }
