@@ -169,7 +169,10 @@ class ChangedFileReportTest {
                         problem(
                                 404,
                                 "Writer node-1 has recorded no changed files of table 'users'. Check table, writer and location against the list of changed files."));
-        assertThat(node.get("/changed-files")).isEqualTo(problem(400, "Missing query parameter: location"));
+        assertThat(node.get("/changed-files"))
+                .isEqualTo(problem(
+                        400,
+                        "The query parameter location is missing. Add the location that the list of backups shows."));
         assertThat(json(node.get(LIST)).objects("records")).hasSize(1);
     }
 

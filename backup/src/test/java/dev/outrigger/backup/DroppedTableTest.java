@@ -152,7 +152,9 @@ class DroppedTableTest {
                                 "No backup of writer node-2 has a table 'orders'. Check table, writer and location against the list of backups."));
         assertThat(declare("orders", "&writer=")).startsWith("400 {\"error\":\"writer: ");
         assertThat(responseText(node.send(Method.PUT, "/dropped-tables/orders", "")))
-                .isEqualTo(problem(400, "Missing query parameter: location"));
+                .isEqualTo(problem(
+                        400,
+                        "The query parameter location is missing. Add the location that the list of backups shows."));
         assertThat(responseText(node.send(Method.PUT, "/dropped-tables/orders?location=s3://other/x", "")))
                 .startsWith("403 ");
         assertThat(declarations()).isEmpty();

@@ -250,7 +250,9 @@ class RetentionHistoryTest {
         TestNode node = start("n1", policy -> policy);
         backUp(node, "b1");
         String path = "/backups?last=true&location=" + location;
-        assertThat(node.delete(path)).isEqualTo(problem(400, "Missing query parameter: writer"));
+        assertThat(node.delete(path))
+                .isEqualTo(problem(
+                        400, "The query parameter writer is missing. Add the writer that the list of backups shows."));
         assertThat(node.delete(path + "&writer=n1&older_than=yesterday"))
                 .isEqualTo(problem(400, "older_than: malformed (expected: a time such as 2026-01-31T00:00:00Z)"));
         assertThat(node.delete(path + "&writer=n1"))

@@ -187,9 +187,9 @@ public final class S3Settings {
                     && endpoint.getRawFragment() == null;
             // The message does not contain the endpoint, which may include a password.
             if (!web || !bare || endpoint.getHost() == null) {
-                throw new IllegalArgumentException(
-                        "endpoint: not usable"
-                                + " (expected: http://host:port or https://host:port, with or without a path, and without credentials, '?' or '#')");
+                throw new IllegalArgumentException("endpoint: not usable"
+                        + " (expected: http://host:port or https://host:port,"
+                        + " with or without a path, and without credentials, '?' or '#')");
             }
             this.endpoint = Optional.of(endpoint);
             return this;

@@ -353,7 +353,8 @@ public final class CatalogRoutes {
         Location location = location(request);
         String writer = request.query()
                 .first("writer")
-                .orElseThrow(() -> ErrorMapping.malformed("Missing query parameter: writer"));
+                .orElseThrow(() -> ErrorMapping.malformed(
+                        "The query parameter writer is missing. Add the writer that the list of backups shows."));
         boolean last = flag(request, "last");
         BackupSelection selection = ErrorMapping.parse(() -> new BackupSelection(
                 new WriterName(writer), request.query().first("rule").map(RuleName::new), olderThan(request), last));
@@ -395,7 +396,8 @@ public final class CatalogRoutes {
     static Location location(Request request) throws RejectedRequestException {
         String text = request.query()
                 .first("location")
-                .orElseThrow(() -> ErrorMapping.malformed("Missing query parameter: location"));
+                .orElseThrow(() -> ErrorMapping.malformed(
+                        "The query parameter location is missing. Add the location that the list of backups shows."));
         // A query turns the directory "c++" into "c  ", and that must not delete anything in "c".
         if (!request.method().isSafe() && text.endsWith(" ")) {
             throw ErrorMapping.malformed(
