@@ -229,7 +229,7 @@ class RuleFamiliesTest {
     }
 
     private String cause(int event) {
-        return log.events().get(event).getFormattedMessage().split("left out of the scrape\\. ", 2)[1];
+        return log.lines().get(event).split("left out of the scrape\\. | source=", 3)[1];
     }
 
     private static String errors(int count) {
