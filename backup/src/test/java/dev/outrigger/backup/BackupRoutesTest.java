@@ -288,10 +288,11 @@ class BackupRoutesTest {
     @Test
     void aLocationOutsideTheRootsIs403() {
         assertThat(post("{\"backup_id\":\"b1\",\"location\":\"s3://other/x\"}"))
-                .isEqualTo(problem(
-                        403,
-                        "The location s3://other/x is not allowed on this node. Use a location at or under one of these: s3://bucket."
-                                + " To allow another one, add it to the setting backup-roots, and restart the node."));
+                .isEqualTo(
+                        problem(
+                                403,
+                                "The location s3://other/x is not allowed on this node. Use a location at or under one of these: s3://bucket."
+                                        + " To allow another one, list it together with these in the setting backup-roots, and restart the node."));
     }
 
     @Test

@@ -157,7 +157,7 @@ class RestoreWarningsTest {
 
             node.tables.usableBytes(100);
             assertThat(node.post("/restore", request))
-                    .contains("the largest table alone needs")
+                    .contains("The largest table alone needs")
                     .doesNotContain("fewer");
         }
     }

@@ -18,6 +18,6 @@ public final class LocationNotAllowedException extends StoreException {
                                 : " is not allowed on this node. Use")
                         + " a location at or under one of these: "
                         + roots.stream().map(Location::toString).collect(Collectors.joining(", "))
-                        + ". To allow another one, add it to the setting backup-roots, and restart the node.");
+                        + ". To allow another one, list it together with these in the setting backup-roots, and restart the node.");
     }
 }

@@ -62,7 +62,7 @@ class AllowedLocationsTest {
                 .hasMessage(
                         "The location s3://others/x is not allowed on this node. Use a location at or under one of these: file://"
                                 + root
-                                + ", s3://backups/prod. To allow another one, add it to the setting backup-roots, and restart the node.");
+                                + ", s3://backups/prod. To allow another one, list it together with these in the setting backup-roots, and restart the node.");
     }
 
     @Test

@@ -82,12 +82,9 @@ public record RestoreContext(
 
     private static String otherRemedy(long needed, long largestTable, long usable) {
         if (largestTable <= usable) {
-            return ", or restore table by table: name fewer tables in table_names.";
+            return ", or name fewer tables in table_names. Tables that replace existing ones can be restored one by one.";
         }
-        return (largestTable < needed
-                        ? ". You can restore table by table with table_names, but the largest table alone needs "
-                                + ReadableUnits.size(largestTable)
-                        : "")
+        return (largestTable < needed ? ". The largest table alone needs " + ReadableUnits.size(largestTable) : "")
                 + ". If a table to be replaced has a directory of its own, you can also stop the node, move that table to another volume,"
                 + " and start with backup-paused=true, which pauses schedules and retention.";
     }

@@ -219,7 +219,8 @@ final class LocationTrial {
         return !onlyRead && DENIAL.matcher(store.reason()).find()
                 ? Sentences.join(
                         store.reason(),
-                        "If this node should only restore from there and never write, add the location to the setting backup-only-read instead")
+                        "If this node can read there and should never write, list the location in the setting backup-only-read instead,"
+                                + " together with all others that it only reads")
                 : store.reason();
     }
 

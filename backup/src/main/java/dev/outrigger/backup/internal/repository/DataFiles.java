@@ -85,7 +85,7 @@ public final class DataFiles {
                         + String.join(" or ", recipients.keys()) + ": it has "
                         + (own.isEmpty() ? "no private key" : "only the private key of " + String.join(", ", own)),
                 "Put a private key that fits into its backup-identity-file (or the application's code: decryptWith)."
-                        + " A change in that file needs no restart",
+                        + " Restart the node only if that setting is new",
                 String.join(" ", keys.notes()));
     }
 
