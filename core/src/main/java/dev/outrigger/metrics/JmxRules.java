@@ -18,7 +18,7 @@ import javax.management.ObjectName;
 
 /**
  * The rules and options with which a {@link JmxSource} serves the same series as Prometheus' jmx_exporter 1.x does.
- * Immutable. The options have the names that they have in the exporter's file.
+ * Immutable. The options of the exporter's file have the same names here.
  *
  * <pre>{@code
  * JmxRules.builder()
