@@ -103,6 +103,13 @@ public final class Browser implements AutoCloseable {
         await(() -> !text("#verdict h1").equals("Loading…"));
     }
 
+    /** Leaves the page, which would go on polling, and forgets its requests and messages. */
+    public void leave() {
+        driver.get("about:blank");
+        consoleMessages();
+        requests();
+    }
+
     /** Loads the page again, with the same view. */
     public void reload() {
         driver.navigate().refresh();

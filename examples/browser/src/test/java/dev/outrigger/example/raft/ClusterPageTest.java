@@ -98,8 +98,7 @@ class ClusterPageTest {
 
     @Test
     void aHealthyClusterHasAQuietPageOnEveryScreen() {
-        browser.consoleMessages();
-        browser.requests();
+        browser.leave();
         List<Duration> firstPaints = new ArrayList<>();
         for (int width : List.of(360, 768, 1_400)) {
             for (boolean dark : List.of(false, true)) {
