@@ -175,7 +175,7 @@ class ClusterPageTest {
     private void updateReadme() throws IOException {
         String file = System.getProperty(README_IMAGE, "");
         if (!file.isEmpty()) {
-            browser.use(new Screen(1_000, 628, false));
+            browser.use(new Screen(1_000, 652, false));
             byte[] image = browser.screenshot("readme");
             assertThat(image).hasSizeLessThan(MAX_IMAGE_BYTES);
             Files.write(Path.of(file), image);
