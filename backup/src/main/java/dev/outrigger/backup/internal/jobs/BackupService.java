@@ -104,7 +104,8 @@ public final class BackupService {
                     Reason.CONFLICT,
                     "The location " + location + " is within table " + table.get()
                             + ", so a restore of that table would remove the backups."
-                            + " Choose a location outside the tables, or make this one a root of its own:"
+                            + " Choose a location outside the tables. If that table's directory holds nothing but backups,"
+                            + " you can instead make the location a root of its own:"
                             + " list it together with the present roots in backup-roots, and restart the node.");
         }
     }
