@@ -3,6 +3,7 @@ package dev.outrigger.accesslog;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.log.LogQueue;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.event.Level;
@@ -11,7 +12,7 @@ import org.slf4j.event.Level;
  * One request, written as one line of the log {@code outrigger.access}. The line contains the template of the route, not the URL, so that
  * no text of a client is copied into the log. Immutable.
  *
- * @param probe whether the request is a health probe. The level is DEBUG for probes; for other requests it is INFO if they succeed, ERROR
+ * @param probe whether the request is a health probe, or as routine as one. The level is DEBUG for probes; for other requests it is INFO if they succeed, ERROR
  *     if their status is 500, and WARN for the rest
  * @param caller the client
  * @param method the label of the HTTP method
@@ -21,6 +22,7 @@ import org.slf4j.event.Level;
  * @param outcome how the request ended
  * @param durationNanos the time from the end of the request's head to the end of the response
  * @param bytes the size of the response, head included, as far as it was written to the socket
+ * @param reason why the server refused to read the request, in fixed words of its own; else empty
  */
 public record AccessEvent(
         boolean probe,
@@ -31,7 +33,8 @@ public record AccessEvent(
         OptionalInt status,
         Outcome outcome,
         long durationNanos,
-        long bytes) {
+        long bytes,
+        Optional<String> reason) {
 
     private static final Log LOG = Log.of("outrigger.access");
     private static final int INTERNAL_ERROR = 500;
@@ -63,8 +66,12 @@ public record AccessEvent(
         }
         event.with("outcome", outcome.label())
                 .with("duration_ms", TimeUnit.NANOSECONDS.toMicros(durationNanos) / 1e3)
-                .with("bytes", bytes)
-                .log(message());
+                .with("bytes", bytes);
+        if (reason.isPresent()) {
+            event.with("reason", reason.get()).besidePairs(message()).log(message() + ": " + reason.get());
+        } else {
+            event.log(message());
+        }
     }
 
     /** Returns a text such as {@code GET /cluster/restart-safety 404 9 ms}, or {@code GET /metrics client_left 3000 ms}. */

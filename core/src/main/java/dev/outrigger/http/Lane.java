@@ -9,7 +9,7 @@ public enum Lane {
      */
     LOOP,
 
-    /** A few threads for metrics scrapes, so that slow scrapes do not delay other requests. */
+    /** A few threads for metrics scrapes, so that slow scrapes do not delay other requests. A read that succeeds is logged like a probe. */
     SCRAPE,
 
     /** The threads for all other requests. The default. */

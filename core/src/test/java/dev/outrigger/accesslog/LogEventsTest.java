@@ -51,7 +51,8 @@ final class LogEventsTest {
                         OptionalInt.of(200),
                         Outcome.OK,
                         1_234_567,
-                        4096)
+                        4096,
+                        Optional.empty())
                 .log();
         await().untilAsserted(() -> assertThat(access.lines())
                 .containsExactly(
@@ -72,7 +73,8 @@ final class LogEventsTest {
                         OptionalInt.empty(),
                         Outcome.CLIENT_LEFT,
                         0,
-                        0)
+                        0,
+                        Optional.empty())
                 .log();
         await().untilAsserted(() -> assertThat(access.lines())
                 .containsExactly(
@@ -103,7 +105,8 @@ final class LogEventsTest {
                 OptionalInt.of(status),
                 Outcome.of(status),
                 0,
-                0);
+                0,
+                Optional.empty());
     }
 
     @Test
@@ -122,7 +125,8 @@ final class LogEventsTest {
                         OptionalInt.of(200),
                         Outcome.OK,
                         0,
-                        0)
+                        0,
+                        Optional.empty())
                 .log();
         await().untilAsserted(() ->
                 assertThat(access.lines()).singleElement().asString().contains(" table=t_ERROR request "));

@@ -32,7 +32,8 @@ final class SampleLogEvents {
                 OptionalInt.of(200),
                 Outcome.OK,
                 1_500_000,
-                120);
+                120,
+                Optional.empty());
     }
 
     static AuditEvent audit(AuditEvent.Phase phase, int number, OptionalInt status) {

@@ -1,12 +1,40 @@
 package dev.outrigger.netty.internal.http1;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
+import java.util.Optional;
 
-/** The errors of requests that violate HTTP or the server's limits. The server finds them before it looks for a route. */
+/**
+ * The errors of requests that violate HTTP or the server's limits. The access log has their texts too, because load balancers discard the body
+ * of a response. So no text may contain anything that the client has sent.
+ */
 public final class ProtocolErrors {
 
+    private static final String PROXY_V1 = "PROXY ";
+
+    /** The signature without its first CR LF, which the parser skips as an empty line. */
+    private static final String PROXY_V2 = "\r\n\0\r\nQUIT\n";
+
+    /** The type of a handshake record, and the major version. */
+    private static final String TLS = "\026\003";
+
     private ProtocolErrors() {}
+
+    /** Returns a more helpful error for a malformed head, if it is the beginning of a protocol that load balancers send by mistake. */
+    public static Optional<Problem> ofOtherProtocol(RequestHead head) {
+        String start = new String(head.bytes(), 0, Math.min(head.length(), PROXY_V2.length()), ISO_8859_1);
+        if (start.startsWith(PROXY_V1) || start.equals(PROXY_V2)) {
+            return Optional.of(
+                    Problem.badRequest(
+                            "The request begins with a PROXY protocol header, which this port does not read. Turn that protocol off for this port in the load balancer."));
+        }
+        return start.startsWith(TLS)
+                ? Optional.of(Problem.badRequest(
+                        "The request is a TLS handshake, but this port has no TLS. Use http instead of https."))
+                : Optional.empty();
+    }
 
     static ProblemException malformed(String what) {
         return Problem.badRequest("The request is malformed: " + what + ".").asException();

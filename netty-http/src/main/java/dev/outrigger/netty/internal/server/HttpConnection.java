@@ -186,7 +186,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 return;
             }
         } catch (ProblemException e) {
-            reject(e.problem());
+            reject(ProtocolErrors.ofOtherProtocol(parser.head()).orElse(e.problem()));
             return;
         }
         hasReceivedRequest = true;
@@ -207,6 +207,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 handle();
             }
         } catch (ProblemException e) {
+            if (!exchange.hasEndpoint()
+                    && e.problem().status() != 404) { // The path is malformed, or the address not allowed.
+                exchange.setRefusal(e.problem().error());
+            }
             if (framing.hasBody()) {
                 leaveInputUnread();
             }
@@ -216,8 +220,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void expectBody(FramingHeaders framing) {
-        bodyParser = new BodyParser(framing, MAX_BODY_BYTES);
         enterState(ConnectionState.BODY);
+        try {
+            bodyParser = new BodyParser(framing, MAX_BODY_BYTES);
+        } catch (ProblemException e) {
+            reject(e.problem());
+            return;
+        }
         if (framing.isContinueExpected()) {
             sendBuffer.sendContinue();
         }
@@ -282,6 +291,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             context.warnings().warnIfTlsHandshake(parser.head(), peer);
             exchange.beginMalformed(parser.head());
         }
+        exchange.setRefusal(problem.error());
         leaveInputUnread();
         enterState(ConnectionState.HANDLING);
         invoker.refuse(exchange, parser.head(), problem);

@@ -10,6 +10,7 @@ import dev.outrigger.netty.internal.dispatch.Endpoint;
 import dev.outrigger.netty.internal.dispatch.MeteredRoute;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class HttpExchange {
     private long startBytes;
     private int status;
     private boolean eventStream;
+    private Optional<String> refusal = Optional.empty();
     private @Nullable ClientStats client;
 
     HttpExchange(ServerContext context, SendBuffer sendBuffer, RemotePeer peer) {
@@ -62,6 +64,7 @@ final class HttpExchange {
         startBytes = sendBuffer.producedBytes();
         status = 0;
         eventStream = false;
+        refusal = Optional.empty();
     }
 
     void setEndpoint(Endpoint newEndpoint) {
@@ -87,6 +90,28 @@ final class HttpExchange {
 
     boolean isProbe() {
         return route != null && route.access() == Access.PROBE;
+    }
+
+    /** Returns whether the request is a probe that was answered, or a scrape that succeeded. */
+    boolean isRoutine(Outcome outcome) {
+        if (route == null || refusal.isPresent()) {
+            return false;
+        }
+        return isProbe() || (route.lane() == Lane.SCRAPE && method.isSafe() && outcome == Outcome.OK);
+    }
+
+    /** Returns whether the path of the request has been found. */
+    boolean hasEndpoint() {
+        return endpoint != null;
+    }
+
+    /** Notes for the access log why the request cannot be read. The text must contain nothing that the client has sent. */
+    void setRefusal(String reason) {
+        refusal = Optional.of(reason);
+    }
+
+    Optional<String> refusal() {
+        return refusal;
     }
 
     /** Returns whether the request is for a route that writes, even if the caller may not call it. */

@@ -62,7 +62,7 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
         sendBuffer.flush();
         sendBuffer.release();
         context.requestRecorder()
-                .recordRejectedConnection(peer, requestId, problem.status(), acceptedNanos, sendBuffer.producedBytes());
+                .recordRejectedConnection(peer, requestId, problem, acceptedNanos, sendBuffer.producedBytes());
         closer.linger();
     }
 

@@ -11,6 +11,7 @@ import dev.outrigger.accesslog.TraceParent;
 import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Principal;
+import dev.outrigger.http.Problem;
 import dev.outrigger.http.RequestNotes;
 import dev.outrigger.http.internal.PathRoutes;
 import dev.outrigger.http.internal.RouteTable;
@@ -83,7 +84,7 @@ public final class RequestRecorder {
             route.meter().record(exchange.method().ordinal(), status, nanos);
         }
         RequestNotes notes = head.notesOrNull();
-        boolean probe = exchange.isProbe() || (notes != null && notes.isPeriodic());
+        boolean probe = exchange.isRoutine(outcome) || (notes != null && notes.isPeriodic());
         if (AccessEvent.isEnabled(probe, outcome, status)) {
             new AccessEvent(
                             probe,
@@ -94,7 +95,8 @@ public final class RequestRecorder {
                             status > 0 ? OptionalInt.of(status) : OptionalInt.empty(),
                             outcome,
                             nanos,
-                            exchange.responseBytes())
+                            exchange.responseBytes(),
+                            exchange.refusal())
                     .log();
         }
         ClientTable table = clients;
@@ -120,7 +122,8 @@ public final class RequestRecorder {
     }
 
     /** Records a connection that was refused because of its address. */
-    void recordRejectedConnection(RemotePeer peer, String requestId, int status, long startNanos, long bytes) {
+    void recordRejectedConnection(RemotePeer peer, String requestId, Problem problem, long startNanos, long bytes) {
+        int status = problem.status();
         long nanos = clock.exactNanos() - startNanos;
         Outcome outcome = Outcome.of(status);
         unmatched.meter().record(Method.UNKNOWN.ordinal(), status, nanos);
@@ -134,7 +137,8 @@ public final class RequestRecorder {
                             OptionalInt.of(status),
                             outcome,
                             nanos,
-                            bytes)
+                            bytes,
+                            Optional.of(problem.error()))
                     .log();
         }
         ClientTable table = clients;

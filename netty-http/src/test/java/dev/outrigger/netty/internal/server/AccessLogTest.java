@@ -2,6 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.http.Access;
@@ -17,7 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class AccessLogTest {
 
@@ -30,6 +33,9 @@ final class AccessLogTest {
             BearerAuth.of("reader", "read-me", Permission.READ),
             TestServer.PING_ROUTE,
             Route.get("/down").access(Access.PROBE).lane(Lane.LOOP).handledBy(r -> Response.text(503, "down")),
+            Route.get("/scrape/{status}")
+                    .lane(Lane.SCRAPE)
+                    .handledBy(r -> Response.text(Integer.parseInt(r.pathParameter("status")), "up 1")),
             Route.get("/later").handledBy(r -> Response.async(later, () -> {})),
             Route.get("/broken")
                     .handledBy(r -> Response.stream(
@@ -83,8 +89,51 @@ final class AccessLogTest {
     @Test
     void aMalformedRequestIsLoggedAsAWarning() {
         String answer = server.exchange("BREW /pot HTTP/1.1\r\nHost: a\r\n" + ID + "\r\n");
-        logged("WARN OTHER unmatched 501 0 ms request_id=r-1 client=127.0.0.1 method=OTHER route=unmatched status=501"
-                + " outcome=server_error duration_ms=0.0 bytes=" + answer.length());
+        String reason = "The method is unknown. Use a standard one in capitals, such as GET.";
+        await().untilAsserted(() -> assertThat(log.lines())
+                .singleElement()
+                .asString()
+                .startsWith("WARN OTHER unmatched 501 0 ms")
+                .endsWith(" request_id=r-1 client=127.0.0.1 method=OTHER route=unmatched status=501"
+                        + " outcome=server_error duration_ms=0.0 bytes=" + answer.length() + " reason=" + reason));
+    }
+
+    static List<Arguments> refusedRequests() {
+        String probe = "GET /down HTTP/1.1\r\nHost: a\r\n";
+        return List.of(
+                arguments("GET /down?marker HTTP/1.1\r\n\r\n", "exactly one valid Host header"),
+                arguments("PROXY TCP4 marker 192.0.2.2 1 2\r\n" + probe + "\r\n", "PROXY protocol"),
+                arguments("PROXY UNKNOWN\r\n" + probe + "\r\n", "PROXY protocol"),
+                arguments("\r\n\r\n\0\r\nQUIT\n \0\0\0" + probe + "\r\n", "PROXY protocol"),
+                arguments("\026\003\001marker", "TLS handshake"),
+                arguments("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "Use HTTP/1.1"),
+                arguments("GET /marker%ff HTTP/1.0\r\n\r\n", "percent-encoding"),
+                arguments(probe + "marker\r\n\r\n", "a name, a colon and a value"),
+                arguments(probe + "Content-Length: 1000000\r\n\r\n", "Shorten the request body"),
+                arguments(probe + "Transfer-Encoding: chunked\r\n\r\nmarker\r\n", "hexadecimal"));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @MethodSource("refusedRequests")
+    void aRefusedRequestIsLoggedWithAReasonButWithoutItsBytes(String request, String reason) {
+        server.exchange(request);
+        await().untilAsserted(() -> assertThat(log.lines())
+                .singleElement()
+                .asString()
+                .startsWith("WARN ")
+                .containsSubsequence(" reason=", reason)
+                .doesNotContain("marker"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, DEBUG", "503, WARN"})
+    void onlyAScrapeThatSucceedsIsLoggedLikeAProbe(int status, String level) {
+        log.level(Level.DEBUG);
+        get("/scrape/" + status, token("read-me"));
+        await().untilAsserted(() -> assertThat(log.lines())
+                .singleElement()
+                .asString()
+                .startsWith(level + " GET /scrape/{status} " + status));
     }
 
     @Test
