@@ -41,6 +41,17 @@ groups:
           description: 'It has not been ready for 15 minutes. GET /ready?verbose on this node says why, and what to do.'
           runbook: docs/troubleshooting.md#datanodenotready
 
+      - alert: DataNodeRefusesTraffic
+        # A node that is not ready refuses traffic too, for example while it starts. DataNodeNotReady is for that.
+        expr: outrigger_takes_traffic == 0 and outrigger_ready == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} is ready, but refuses traffic'
+          description: '/health/quick has answered 503 for 5 minutes, so load balancers avoid this node. GET /?verbose on it says why.'
+          runbook: docs/troubleshooting.md#datanoderefusestraffic
+
       - alert: ShardsUnavailable
         expr: outrigger_shards{status="unavailable"} > 0
         for: 5m

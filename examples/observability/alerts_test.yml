@@ -513,3 +513,29 @@ tests:
         alertname: RedundancyLost
       - eval_time: 18m
         alertname: RedundancyLost
+  # n1 is ready and refuses traffic, n2 is still starting, and n3 refuses traffic for only three minutes.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_ready{job="db", instance="n1:8080"}'
+        values: '1x10'
+      - series: 'outrigger_takes_traffic{job="db", instance="n1:8080"}'
+        values: '1 0x9'
+      - series: 'outrigger_ready{job="db", instance="n2:8080"}'
+        values: '0x10'
+      - series: 'outrigger_takes_traffic{job="db", instance="n2:8080"}'
+        values: '0x10'
+      - series: 'outrigger_ready{job="db", instance="n3:8080"}'
+        values: '1x10'
+      - series: 'outrigger_takes_traffic{job="db", instance="n3:8080"}'
+        values: '1 0 0 0 1x6'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: DataNodeRefusesTraffic
+      - eval_time: 6m
+        alertname: DataNodeRefusesTraffic
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'critical'}
+            exp_annotations:
+              summary: 'n1:8080 is ready, but refuses traffic'
+              description: '/health/quick has answered 503 for 5 minutes, so load balancers avoid this node. GET /?verbose on it says why.'
+              runbook: 'docs/troubleshooting.md#datanoderefusestraffic'

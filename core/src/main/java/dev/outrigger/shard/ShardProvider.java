@@ -2,17 +2,19 @@ package dev.outrigger.shard;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.List;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.function.Supplier;
 
 /**
  * Reports the shards that are open on this node, and their states. Implemented by the host.
  *
- * <p>Called on sidecar threads, never on an event loop. The sidecar counts the shards once a second, and reads them
- * every 5 s for metrics. In a cluster, it also reads them once a second to tell the other members which shards are open
- * here. Clients cause further calls: at most one a second for the list of shards, and one for each request about
- * replicas. So calls of {@link #visitShards} may overlap, but never two for the same purpose. While a call hangs or
- * throws, the last states stay valid until they are 15 s old. After that, every shard counts as unavailable.
+ * <p>Called on sidecar threads, never on an event loop. The sidecar reads the shards once a second, for the probes, the
+ * metrics and the other members of a cluster. Clients cause further calls: at most one a second for the list of shards,
+ * and one for each request about replicas. The default of {@link #visitReplicas} makes calls too. So calls of
+ * {@link #visitShards} may overlap, but never two for the same purpose. While a call hangs or throws, the last states
+ * stay valid until they are 15 s old. After that, every shard counts as unavailable.
  */
 public interface ShardProvider {
 
@@ -66,13 +68,14 @@ public interface ShardProvider {
     default void onChange(Runnable shardsChanged) {}
 
     /**
-     * Returns a provider that reads the shard states from a list, for a host with few shards.
+     * Returns a provider that reads the shard states from a collection, for a host with few shards.
      *
      * @param totalShards the number of shards in the whole system
-     * @param localShards returns the shards that are open on this node, in ascending order of their ids
+     * @param localShards returns the shards that are open on this node, in any order. The sidecar copies the
+     *     collection on its own threads, so return a new or a thread-safe one
      * @throws IllegalArgumentException if the total is negative
      */
-    static ShardProvider of(int totalShards, Supplier<List<ShardState>> localShards) {
+    static ShardProvider of(int totalShards, Supplier<? extends Collection<ShardState>> localShards) {
         if (totalShards < 0) {
             throw new IllegalArgumentException("totalShards: " + totalShards + " (expected: >= 0)");
         }
@@ -85,12 +88,23 @@ public interface ShardProvider {
 
             @Override
             public void visitShards(ShardVisitor visitor) {
-                for (ShardState state : localShards.get()) {
+                for (ShardState state : sortedById(localShards.get())) {
                     if (!state.accept(visitor)) {
                         return;
                     }
                 }
             }
         };
+    }
+
+    private static ShardState[] sortedById(Collection<ShardState> shards) {
+        ShardState[] states = shards.toArray(new ShardState[0]);
+        for (int i = 1; i < states.length; i++) {
+            if (states[i - 1].id() > states[i].id()) {
+                Arrays.sort(states, Comparator.comparingInt(ShardState::id));
+                break;
+            }
+        }
+        return states;
     }
 }

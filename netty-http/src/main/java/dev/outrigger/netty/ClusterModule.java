@@ -68,8 +68,7 @@ final class ClusterModule {
             CallTracker shardCalls = new CallTracker(config.nanoTime);
             boolean singleNode = config.singleNode.orElse(false);
             routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, shardCalls, lane, loop));
-            ShardMetrics shardMetrics =
-                    new ShardMetrics(shards, shardSafety, shardCalls, () -> singleNode, config.nanoTime);
+            ShardMetrics shardMetrics = new ShardMetrics(shardSafety, shardCalls, () -> singleNode, config.nanoTime);
             addShardMetrics(config, monitor, shardMetrics, shardMetrics::shardsAllowRestart);
         }
         if (config.cluster.isPresent() || !config.probes.isEmpty()) {
@@ -92,7 +91,6 @@ final class ClusterModule {
                         cluster.provider(), cluster.calls(), shards, shardSafety, shardCalls, this::health, lane, loop)
                 .routes(leave.orElseThrow(), config.enabledRoutes));
         ShardMetrics shardMetrics = new ShardMetrics(
-                shards,
                 shardSafety,
                 shardCalls,
                 () -> cluster.stateCheck()
@@ -100,7 +98,7 @@ final class ClusterModule {
                         .filter(ClusterState::isOnlyMember)
                         .isPresent(),
                 config.nanoTime);
-        LocalShards localShards = new LocalShards(shards, config.nanoTime);
+        LocalShards localShards = LocalShards.of(monitor, config.nanoTime);
         // While the cluster does not answer, the route cannot say that this node may go down. Nobody else should.
         SummaryRoute summary = SummaryRoute.of(
                 monitor,
@@ -135,6 +133,7 @@ final class ClusterModule {
 
     private void addShardMetrics(
             SidecarConfig config, HealthMonitor monitor, ShardMetrics shards, Supplier<Optional<Boolean>> restartSafe) {
+        monitor.observeShards(shards.observer());
         monitor.startBackgroundCheck("shard metrics", SHARD_METRICS, () -> {
             shards.update();
             return HealthResult.healthy();

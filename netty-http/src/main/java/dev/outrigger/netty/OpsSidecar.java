@@ -147,6 +147,30 @@ public final class OpsSidecar implements AutoCloseable {
     }
 
     /**
+     * Runs all checks and reads the shards now, and returns when the probes answer from these calls. A test can thus
+     * change the state of its host, call this method and assert, without polling.
+     *
+     * <p>Each check is called once on its usual thread, and its interval begins anew. That call counts towards
+     * {@code fall} and {@code rise} like any other, including the one at the start. A call that takes too long counts
+     * as its timeout. Threads that call this method at the same time may share the calls.
+     *
+     * <p>No check runs twice at once, so the new call waits for a running one. If that hangs for another timeout, this
+     * method returns without a new call, and the probes show the timeout. So it takes at most about twice the longest
+     * timeout. Connectivity probes that are not required, and the health of other members, keep their own schedule.
+     *
+     * @throws IllegalStateException if it is called on the event loop, by a check or by the shard provider; or if the
+     *     sidecar is closed or its checks have stalled, also while this method waits
+     * @throws InterruptedException if the caller is interrupted. The checks still run
+     */
+    public void runChecks() throws InterruptedException {
+        if (parts.server.isCalledOnEventLoop()) {
+            throw new IllegalStateException(
+                    "The event loop cannot wait for the checks, because no probe would be answered meanwhile. Call this method from another thread.");
+        }
+        parts.health.runChecks();
+    }
+
+    /**
      * Takes the node out of traffic: {@code /ready} and {@code /health/quick} answer 503 from now on, whatever the checks return.
      * All other routes work as before until {@link #close()}.
      */

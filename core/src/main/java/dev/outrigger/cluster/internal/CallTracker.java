@@ -43,7 +43,11 @@ public final class CallTracker {
 
     /** Tells whether a running call has exceeded {@link #TIMEOUT}. */
     public boolean hasOverdueCall() {
-        long now = nanoTime.getAsLong();
-        return running.values().stream().anyMatch(startedAt -> now - startedAt >= TIMEOUT.toNanos());
+        for (long startedAt : running.values()) {
+            if (nanoTime.getAsLong() - startedAt >= TIMEOUT.toNanos()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

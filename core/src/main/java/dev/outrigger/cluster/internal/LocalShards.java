@@ -1,14 +1,9 @@
 package dev.outrigger.cluster.internal;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.outrigger.health.CheckOptions;
-import dev.outrigger.health.HealthCheck;
-import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.ShardObserver;
 import dev.outrigger.shard.Leadership;
-import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
-import dev.outrigger.shard.ShardVisitor;
 import dev.outrigger.shard.internal.ShardNames;
 import java.time.Duration;
 import java.util.BitSet;
@@ -19,51 +14,52 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes once a second which shards are open on this node, for the other members of the cluster.
+ * Notes at each poll which shards are open on this node, for the other members of the cluster.
  *
  * <p>Called by one thread at a time, read by any.
  */
-public final class LocalShards implements HealthCheck {
-
-    /** The options of the background check. */
-    public static final CheckOptions OPTIONS =
-            CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(1));
+public final class LocalShards implements ShardObserver {
 
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
 
     /** What a summary has to spare for the ids of the shards that this node leads: enough for every second one of 10,000. */
     private static final int MAX_LED_LENGTH = 32 * 1024;
 
-    private final ShardProvider provider;
     private final LongSupplier nanoTime;
+    private final Runnable onUpdate;
 
-    private volatile @Nullable Visit latest;
+    private volatile @Nullable Polled latest;
 
-    public LocalShards(ShardProvider provider, LongSupplier nanoTime) {
-        this.provider = provider;
+    LocalShards(LongSupplier nanoTime, Runnable onUpdate) {
         this.nanoTime = nanoTime;
+        this.onUpdate = onUpdate;
     }
 
-    private record Visit(Optional<ShardSummary> shards, int leading, ShardIds led, long nanos) {}
+    private record Polled(Optional<ShardSummary> shards, int leading, ShardIds led, long nanos) {}
+
+    /** Returns the shards that a monitor polls. Each poll leads to a report, with which the summary for other members is renewed. */
+    public static LocalShards of(HealthMonitor monitor, LongSupplier nanoTime) {
+        if (monitor.shardProvider().isEmpty()) {
+            LocalShards none = new LocalShards(() -> 0, () -> {}); // That there are no shards never gets old.
+            none.beginVisit().complete(0);
+            return none;
+        }
+        LocalShards shards = new LocalShards(nanoTime, () -> {
+            monitor.requestReport();
+            monitor.requestHeartbeat();
+        });
+        monitor.observeShards(shards);
+        return shards;
+    }
 
     @Override
-    public HealthResult check() throws Exception {
-        long start = nanoTime.getAsLong();
-        Collector collector = new Collector();
-        int total = provider.totalShards();
-        provider.visitShards(collector);
-        ShardIds led = ShardIds.of(collector.led);
-        latest = new Visit(
-                collector.summary(total),
-                led.count(),
-                led.toString().length() <= MAX_LED_LENGTH ? led : ShardIds.NONE,
-                start);
-        return HealthResult.healthy();
+    public Visit beginVisit() {
+        return new Collector();
     }
 
     /** Returns the shards; empty if they are not known, if they are too many, or if the provider has not answered for 15 s. */
     public Optional<ShardSummary> latest() {
-        Visit visit = latest;
+        Polled visit = latest;
         return visit == null || nanoTime.getAsLong() - visit.nanos() > MAX_AGE_NANOS
                 ? Optional.empty()
                 : visit.shards();
@@ -71,19 +67,20 @@ public final class LocalShards implements HealthCheck {
 
     /** Returns how many shards this node led at the last visit. */
     public int leading() {
-        Visit visit = latest;
+        Polled visit = latest;
         return visit == null ? 0 : visit.leading();
     }
 
     /** Returns the shards that this node leads; none if they are not known, or too many to tell. */
     public ShardIds led() {
-        Visit visit = latest;
+        Polled visit = latest;
         return visit == null || latest().isEmpty() ? ShardIds.NONE : visit.led();
     }
 
     /** Collects the ids of one visit. */
-    private static final class Collector implements ShardVisitor {
+    private final class Collector implements Visit {
 
+        private final long start = nanoTime.getAsLong();
         private final BitSet open = new BitSet();
         private final BitSet impaired = new BitSet();
         private final BitSet unavailable = new BitSet();
@@ -96,7 +93,7 @@ public final class LocalShards implements HealthCheck {
         @Override
         public boolean shard(
                 int id,
-                @Nullable String name,
+                String name,
                 ShardStatus status,
                 Leadership leadership,
                 long term,
@@ -106,7 +103,7 @@ public final class LocalShards implements HealthCheck {
                 tooHigh = true;
                 return false;
             }
-            boolean isImpaired = requireNonNull(status) != ShardStatus.HEALTHY || leadership == Leadership.NONE;
+            boolean isImpaired = status != ShardStatus.HEALTHY || leadership == Leadership.NONE;
             led.set(id, leadership == Leadership.LOCAL);
             open.set(id);
             impaired.set(id, isImpaired);
@@ -123,7 +120,18 @@ public final class LocalShards implements HealthCheck {
             }
         }
 
-        Optional<ShardSummary> summary(int total) {
+        @Override
+        public void complete(int totalShards) {
+            ShardIds ids = ShardIds.of(led);
+            latest = new Polled(
+                    summary(totalShards),
+                    ids.count(),
+                    ids.toString().length() <= MAX_LED_LENGTH ? ids : ShardIds.NONE,
+                    start);
+            onUpdate.run();
+        }
+
+        private Optional<ShardSummary> summary(int total) {
             return Optional.of(new ShardSummary(
                             total, ShardIds.of(open), ShardIds.of(impaired), ShardIds.of(unavailable), names))
                     .filter(shards -> !tooHigh && shards.isShort());

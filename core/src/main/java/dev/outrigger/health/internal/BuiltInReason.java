@@ -97,6 +97,12 @@ public enum BuiltInReason {
             "`/cluster/members`, on this node and on another member.",
             "Wait while the node joins or leaves its cluster. If the cluster reports it as down or removed, start it so that it joins again."),
 
+    MEMBER_NOT_UP(
+            "member_not_up",
+            "`/health/quick` refuses traffic, because the cluster has not reported this node as up, or no longer does.",
+            "`/health/checks/cluster-up`.",
+            "Do what the check cluster-up advises."),
+
     TLS_CERTIFICATE(
             "check:tls-certificate",
             "A certificate in the sidecar's chain has expired or is not valid yet, or new certificate files cannot be loaded. The node keeps working.",
@@ -108,6 +114,12 @@ public enum BuiltInReason {
             "Too few shards are available on this node. By default, one available shard is enough.",
             "`/health?shard_status=unavailable`.",
             "Start any cluster members that are down. If a table is gone, restore it. Otherwise, search the log for shard errors."),
+
+    QUICK_SHARD(
+            "quick_shard",
+            "`/health/quick` refuses traffic, because the one shard that decides it is unavailable. The node can still be ready. If the shard has lost its quorum, this happens on every node whose probe it decides.",
+            "`/?verbose`, which names the shard. It is the open shard with the lowest id, unless the host has chosen another with `quickShard(…)`.",
+            "Start any cluster members that are down. If all are running, search the log for errors of this shard."),
 
     SHARDS_UNAVAILABLE(
             "N of M here unavailable",
@@ -123,7 +135,7 @@ public enum BuiltInReason {
 
     SHARD_PROVIDER(
             "the shard provider fails",
-            "The host's code that reports shard states hangs or throws an exception. After 15 seconds, all shards on the node count as unavailable.",
+            "The host's code that reports shard states hangs, throws an exception or reports contradictory states. After 15 seconds, all shards on the node count as unavailable.",
             "the message, or the `outrigger-check-N` threads in a thread dump.",
             "The host cannot tell the state of its shards. If it gives no answer, take a thread dump with jstack and restart the node. Otherwise, search the log for shard errors, and report the error to the developers of the host."),
 
@@ -230,6 +242,8 @@ public enum BuiltInReason {
         if (this == SHARDS) {
             return "If a table is gone, restore it. Otherwise, search the log for shard errors.";
         }
-        return this == SHARDS_UNAVAILABLE || this == SHARDS_DEGRADED ? "Search the log for shard errors." : action;
+        return this == SHARDS_UNAVAILABLE || this == SHARDS_DEGRADED || this == QUICK_SHARD
+                ? "Search the log for shard errors."
+                : action;
     }
 }

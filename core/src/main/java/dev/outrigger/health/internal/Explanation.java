@@ -5,6 +5,7 @@ import dev.outrigger.health.Lifecycle;
 import dev.outrigger.shard.ShardCounts;
 import dev.outrigger.text.Sentences;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 public record Explanation(String message, Optional<String> action, Optional<URI> link) {
 
     static final String PAUSE = "pause:";
+    static final String QUICK_SHARD = "quick_shard";
+    static final String MEMBER_NOT_UP = "member_not_up";
 
     private static final String CHECK = "check:";
     private static final String GATE = "gate:";
@@ -28,7 +31,7 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
         this(message, Optional.of(reason.action()), Optional.empty());
     }
 
-    /** Explains one of the {@linkplain HealthReport#reasons() reasons} of a report, or {@code monitor_stalled}. */
+    /** Explains one of the {@linkplain HealthReport#reasons() reasons} or {@linkplain HealthReport#trafficReasons() traffic reasons} of a report, or {@code monitor_stalled}. */
     public static Explanation of(HealthReport report, String reason) {
         for (CheckReport check : report.checks()) {
             Pauses.Job job = check.excusedBy().orElse(null);
@@ -49,6 +52,13 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
             case "monitor_stalled" ->
                 new Explanation("the health checks have stopped running", BuiltInReason.MONITOR_STALLED);
             case SHARDS -> of(report.shards());
+            case QUICK_SHARD ->
+                ofShards(
+                        "shard " + report.shards().atFault().quick() + " is unavailable, and it decides /health/quick",
+                        BuiltInReason.QUICK_SHARD,
+                        report.shards());
+            case MEMBER_NOT_UP ->
+                new Explanation("the cluster does not report this node as up", BuiltInReason.MEMBER_NOT_UP);
             default -> new Explanation("", Optional.empty(), Optional.empty());
         });
     }
@@ -136,9 +146,12 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
     }
 
     private static Explanation of(ShardReport shards) {
-        BuiltInReason cause = cause(shards);
+        return ofShards(describe(shards), cause(shards), shards);
+    }
+
+    private static Explanation ofShards(String message, BuiltInReason cause, ShardReport shards) {
         String action = shards.singleNode() ? cause.singleNodeAction() : cause.action();
-        return new Explanation(describe(shards), Optional.of(action), Optional.empty());
+        return new Explanation(message, Optional.of(action), Optional.empty());
     }
 
     /** Only {@link BuiltInReason#SHARDS} advises a restore, so it is for shards that are known not to be open. */
@@ -204,7 +217,27 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
                         count(counts.leaderless(), counts, "without a leader"))
                 .flatMap(Optional::stream)
                 .reduce((all, next) -> all + ", " + next)
+                .map(numbers -> numbers + ". " + name(shards.atFault().first(), counts))
                 .orElse("too few are open on this node: " + counts.active() + " of " + counts.total());
+    }
+
+    /** Names the first shards in the worst state: {@code Shards 0, 17, 40 and 2 more are unavailable.} */
+    private static String name(List<String> first, ShardCounts counts) {
+        if (counts.unavailable() > 0) {
+            return name(first, counts.unavailable(), "unavailable");
+        }
+        return counts.degraded() > 0
+                ? name(first, counts.degraded(), "degraded")
+                : name(first, counts.leaderless(), "without a leader");
+    }
+
+    private static String name(List<String> first, int number, String state) {
+        List<String> names = new ArrayList<>(first);
+        String last = number > names.size() ? (number - names.size()) + " more" : names.remove(number - 1);
+        return (number == 1
+                        ? "Shard " + last + " is "
+                        : "Shards " + String.join(", ", names) + " and " + last + " are ")
+                + state + ".";
     }
 
     private static Optional<String> count(int number, ShardCounts counts, String state) {
@@ -218,6 +251,14 @@ public record Explanation(String message, Optional<String> action, Optional<URI>
      */
     static String notReady(HealthReport report, boolean forLog) {
         return join(report, report.reasons().stream(), forLog);
+    }
+
+    /** Describes why {@code /health/quick} answers 503, in the format of {@link #notReady}. It is brief, because each cause is also shown as a problem. */
+    public static String refusesTraffic(HealthReport report) {
+        return report.trafficReasons().stream()
+                .map(reason -> reason + ": " + of(report, reason).firstSentence())
+                .reduce((all, next) -> append(all, "; ", next))
+                .orElse("");
     }
 
     /** Describes why a node is not healthy, in the format of {@link #notReady}. */

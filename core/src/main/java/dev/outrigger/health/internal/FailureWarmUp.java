@@ -5,6 +5,7 @@ import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.shard.ShardCounts;
+import dev.outrigger.shard.ShardStatus;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +110,8 @@ public final class FailureWarmUp {
         ShardCounts counts = new ShardCounts(2, 2, 0, 1, 1, 1);
         return new ShardReport(
                 Optional.of(counts),
-                Optional.empty(),
+                Optional.of(ShardStatus.UNAVAILABLE),
+                new ShardsAtFault(List.of(NAME), NAME),
                 false,
                 false,
                 Optional.of(new ShardFault(ShardFault.Kind.HUNG, NAME)),

@@ -6,6 +6,7 @@ import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.log.Log;
 import dev.outrigger.shard.ShardProvider;
@@ -56,13 +57,17 @@ public final class HealthMonitor implements AutoCloseable {
     private final @Nullable ShardPoller shardPoller;
     private final Supplier<TrafficRule> trafficRule;
     private final RepeatingThread thread = new RepeatingThread("outrigger-monitor", LOG, RETRY_DELAY, this::tick);
+    private final Runnable wake = thread::wake;
     private final TransitionHistory transitions = new TransitionHistory();
     private final TransitionLog log;
     private final ReportPublisher publisher = new ReportPublisher();
     private final Object lock = new Object();
 
-    /** Checks that are not part of the report. Guarded by the lock. */
-    private final List<ScheduledCheck> backgroundChecks = new ArrayList<>();
+    /** The checks of the report, followed by the background checks. Guarded by the lock. */
+    private final List<ScheduledCheck> allChecks = new ArrayList<>();
+
+    /** Guarded by the lock. */
+    private final List<CheckRound> rounds = new ArrayList<>();
 
     /** Written under the lock, after {@link #startedAt}. */
     private volatile boolean startCalled;
@@ -73,8 +78,8 @@ public final class HealthMonitor implements AutoCloseable {
     /** Guarded by the lock. */
     private boolean draining;
 
-    /** Guarded by the lock. */
-    private boolean closed;
+    /** Written under the lock. */
+    private volatile boolean closed;
 
     /** Whether a report was requested, or the latest attempt to publish has failed. Cleared under the lock. */
     private volatile boolean unpublished;
@@ -97,6 +102,7 @@ public final class HealthMonitor implements AutoCloseable {
         ownExecutor = Optional.ofNullable(own);
         executor = own == null ? requireNonNull(builder.executor) : own;
         checks = builder.scheduledChecks(clock);
+        allChecks.addAll(checks);
         livenessGrace = builder.livenessGrace;
         gates = builder.monitoredGates();
         provider = Optional.ofNullable(builder.provider);
@@ -135,6 +141,9 @@ public final class HealthMonitor implements AutoCloseable {
             startedAt = clock.elapsedNanos();
             startCalled = true;
             wakeAt = startedAt;
+            if (gates.isAnyClosed()) {
+                log.write(List.of(TransitionHistory.ofStart(report)), report);
+            }
         }
         publishNow();
     }
@@ -142,6 +151,11 @@ public final class HealthMonitor implements AutoCloseable {
     /** Returns the latest report. One volatile read. */
     public HealthReport report() {
         return report;
+    }
+
+    /** Tells whether {@link #close()} has been called. Takes no lock. */
+    public boolean isClosed() {
+        return closed;
     }
 
     /** Returns the nanoseconds since the start; zero before. Takes no lock. */
@@ -179,6 +193,41 @@ public final class HealthMonitor implements AutoCloseable {
         return provider;
     }
 
+    /** Lets an observer take part in each poll of the shards. Without a provider there are no polls. */
+    public void observeShards(ShardObserver observer) {
+        if (shardPoller != null) {
+            shardPoller.addObserver(observer);
+        }
+    }
+
+    /**
+     * Has each check of the report and the shard provider called once more, as soon as its running call has ended. The round never ends if
+     * the monitor closes or stalls before.
+     *
+     * @throws IllegalStateException if the caller is a check or the shard provider
+     */
+    public CheckRound beginRound() {
+        Thread caller = Thread.currentThread();
+        synchronized (lock) {
+            if (withShardPoller(allChecks).stream().anyMatch(schedule -> schedule.runsOn(caller))) {
+                throw new IllegalStateException(
+                        "A check or shard provider cannot wait for the checks, because it would wait for itself. Call this method from another thread.");
+            }
+            CheckRound round = new CheckRound(withShardPoller(checks), clock.activeNanos());
+            rounds.add(round);
+            thread.wake();
+            return round;
+        }
+    }
+
+    private List<CallSchedule> withShardPoller(List<ScheduledCheck> some) {
+        List<CallSchedule> schedules = new ArrayList<>(some);
+        if (shardPoller != null) {
+            schedules.add(shardPoller);
+        }
+        return schedules;
+    }
+
     /**
      * Adds a listener. It receives the latest report at once, and each new report before {@link #report()} returns it.
      *
@@ -212,7 +261,7 @@ public final class HealthMonitor implements AutoCloseable {
     public BackgroundCheck startBackgroundCheck(String name, CheckOptions options, HealthCheck check) {
         ScheduledCheck scheduled = new ScheduledCheck(name, options, check, clock);
         synchronized (lock) {
-            backgroundChecks.add(scheduled);
+            allChecks.add(scheduled);
         }
         thread.wake();
         return new BackgroundCheck(this, scheduled);
@@ -228,7 +277,7 @@ public final class HealthMonitor implements AutoCloseable {
     /** Stops a background check. Interrupts a running call if its options allow that. */
     void stopBackgroundCheck(ScheduledCheck check) {
         synchronized (lock) {
-            backgroundChecks.remove(check);
+            allChecks.remove(check);
             check.cancel();
         }
     }
@@ -253,7 +302,7 @@ public final class HealthMonitor implements AutoCloseable {
             }
             draining = true;
             closed = true;
-            allChecks().forEach(ScheduledCheck::cancel);
+            allChecks.forEach(ScheduledCheck::cancel);
         }
         try {
             synchronized (lock) {
@@ -269,7 +318,8 @@ public final class HealthMonitor implements AutoCloseable {
     long tick() {
         clock.recordWakeUp(wakeAt);
         wakeAt = clock.elapsedNanos() + RETRY_DELAY.toNanos(); // if this tick fails
-        List<TimedCall<?>> starts;
+        Optional<TimedCall<ShardPollResult>> poll;
+        CallBatch batch;
         long wait;
         synchronized (lock) {
             if (closed) {
@@ -279,26 +329,31 @@ public final class HealthMonitor implements AutoCloseable {
             long wokenAt = clock.elapsedNanos();
             if (advance(now) || isReportOutdated()) {
                 publish(report.heartbeat() + 1);
+                if (!rounds.isEmpty() && !unpublished) {
+                    rounds.removeIf(CheckRound::endIfComplete);
+                }
             }
             heartbeatAt = wokenAt;
-            starts = startDueCalls(now);
+            poll = shardPoller == null ? Optional.empty() : shardPoller.startIfDue(now, wake);
+            batch = startDueChecks(now);
             wait = untilNextEvent(now);
             wakeAt = clock.elapsedNanos() + wait;
         }
-        for (TimedCall<?> call : starts) {
-            call.submitTo(executor);
+        if (poll.isPresent()) {
+            poll.get().submitTo(executor);
         }
+        batch.submitTo(executor);
         return wait;
     }
 
     private boolean advance(long now) {
         boolean changed = shardPoller != null && shardPoller.advance(now);
-        for (ScheduledCheck check : checks) {
-            changed |= check.advance(now);
+        for (int i = 0; i < allChecks.size(); i++) {
+            // Background checks are not part of the report, so their changes do not publish one.
+            changed |= allChecks.get(i).advance(now) && i < checks.size();
         }
-        // Background checks are not part of the report, so their changes do not publish one.
-        for (ScheduledCheck check : backgroundChecks) {
-            check.advance(now);
+        for (int i = 0; i < rounds.size(); i++) {
+            changed |= rounds.get(i).advance(now);
         }
         return changed;
     }
@@ -310,31 +365,24 @@ public final class HealthMonitor implements AutoCloseable {
                 || trafficRule.get().memberUp() != report.trafficRule().memberUp();
     }
 
-    private List<ScheduledCheck> allChecks() {
-        List<ScheduledCheck> all = new ArrayList<>(checks);
-        all.addAll(backgroundChecks);
-        return all;
-    }
-
-    private List<TimedCall<?>> startDueCalls(long now) {
-        List<TimedCall<?>> starts = new ArrayList<>();
-        Runnable onEnd = thread::wake;
-        for (ScheduledCheck check : allChecks()) {
-            check.startIfDue(now, onEnd).ifPresent(starts::add);
+    private CallBatch startDueChecks(long now) {
+        CallBatch batch = new CallBatch(wake);
+        for (ScheduledCheck check : allChecks) {
+            Optional<TimedCall<HealthResult>> call = check.startIfDue(now, batch);
+            if (call.isPresent()) {
+                batch.add(call.get());
+            }
         }
-        if (shardPoller != null) {
-            shardPoller.startIfDue(now, onEnd).ifPresent(starts::add);
-        }
-        return starts;
+        return batch;
     }
 
     private long untilNextEvent(long now) {
         long wait = unpublished || gates.isAnyClosed() ? REPUBLISH_INTERVAL : MAX_WAIT;
-        boolean running = shardPoller != null && shardPoller.isRunning();
+        boolean running = shardPoller != null && shardPoller.isAwaited();
         if (shardPoller != null) {
             wait = Math.min(wait, shardPoller.nextEventAt() - now);
         }
-        for (ScheduledCheck check : allChecks()) {
+        for (ScheduledCheck check : allChecks) {
             wait = Math.min(wait, check.nextEventAt() - now);
             wait = Math.min(wait, check.untilGraceChanges());
             running |= check.isRunning();

@@ -131,18 +131,7 @@ public record HealthReport(
      * gate:NAME}, {@code check:NAME}, {@code pause:ID}, {@code shards}, {@code monitor_stalled}. Empty if the node is ready.
      */
     public List<String> reasons() {
-        List<String> reasons = new ArrayList<>();
-        if (!started) {
-            reasons.add("starting");
-        }
-        if (isDraining()) {
-            reasons.add("draining");
-        }
-        for (GateReport gate : gates) {
-            if (!gate.open()) {
-                reasons.add("gate:" + gate.name());
-            }
-        }
+        List<String> reasons = lifecycleAndGateReasons(isDraining());
         for (CheckReport check : checks) {
             if (check.preventsReadiness()) {
                 reasons.add("check:" + check.name());
@@ -176,14 +165,50 @@ public record HealthReport(
 
     /** Returns what {@link #takesTraffic()} would return if the node were not draining. */
     public boolean couldTakeTraffic() {
-        boolean could = started && monitor == MonitorState.RUNNING && trafficRule.memberUp() && shards.allowTraffic();
-        for (GateReport gate : gates) {
-            could &= gate.open();
-        }
+        return trafficReasons(false).isEmpty();
+    }
+
+    /**
+     * Returns why the node refuses traffic: those of the {@link #reasons()} that count for it, {@code member_not_up} and {@code
+     * quick_shard}. Empty if it takes traffic.
+     */
+    public List<String> trafficReasons() {
+        return List.copyOf(trafficReasons(isDraining()));
+    }
+
+    private List<String> trafficReasons(boolean draining) {
+        List<String> reasons = lifecycleAndGateReasons(draining);
         for (CheckReport check : checks) {
-            could &= !trafficRule.counts(check) || !check.preventsReadiness();
+            if (check.preventsReadiness() && trafficRule.counts(check)) {
+                reasons.add("check:" + check.name());
+            }
         }
-        return could;
+        if (!trafficRule.memberUp()) {
+            reasons.add(Explanation.MEMBER_NOT_UP);
+        }
+        if (!shards.allowTraffic()) {
+            reasons.add(shards.atFault().quick().isEmpty() ? "shards" : Explanation.QUICK_SHARD);
+        }
+        if (monitor != MonitorState.RUNNING) {
+            reasons.add("monitor_stalled");
+        }
+        return reasons;
+    }
+
+    private List<String> lifecycleAndGateReasons(boolean draining) {
+        List<String> reasons = new ArrayList<>();
+        if (!started) {
+            reasons.add("starting");
+        }
+        if (draining) {
+            reasons.add("draining");
+        }
+        for (GateReport gate : gates) {
+            if (!gate.open()) {
+                reasons.add("gate:" + gate.name());
+            }
+        }
+        return reasons;
     }
 
     /** Tells whether the node is draining or closed. */

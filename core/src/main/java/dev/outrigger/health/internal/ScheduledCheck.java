@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Guarded by the lock of the monitor.
  */
-final class ScheduledCheck {
+final class ScheduledCheck implements CallSchedule {
 
     private final String name;
     private final CheckOptions options;
@@ -40,10 +40,13 @@ final class ScheduledCheck {
     /** Computed once: each tick needs it, and {@link Duration} multiplies with big numbers. */
     private final long staleAfterNanos;
 
+    private final long slackNanos;
+
     /** Null unless this is a liveness check of the host, on a node whose jobs can pause it. */
     private @Nullable LivenessGrace grace;
 
     private @Nullable TimedCall<HealthResult> call;
+    private long calls;
     private boolean overdue;
     private boolean hung;
 
@@ -77,6 +80,7 @@ final class ScheduledCheck {
         this.clock = clock;
         this.counter = new RiseFallCounter(options.fall(), options.rise());
         this.staleAfterNanos = options.staleAfter().toNanos();
+        this.slackNanos = CallSchedule.slack(options.interval().toNanos());
         this.dueAt = clock.elapsedNanos();
     }
 
@@ -108,11 +112,12 @@ final class ScheduledCheck {
 
     /** Returns a call for the caller to submit, if one is due. */
     Optional<TimedCall<HealthResult>> startIfDue(long now, Runnable onEnd) {
-        if (call != null || clock.elapsedNanos() - dueAt < 0) {
+        if (call != null || dueAt - clock.elapsedNanos() > slackNanos) {
             return call == null || call.isSubmitted() ? Optional.empty() : Optional.of(call);
         }
         TimedCall<HealthResult> started = new TimedCall<>(check::check, clock, onEnd);
         call = started;
+        calls++;
         countedUntil = started.startElapsedNanos();
         dueAt = countedUntil + options.interval().toNanos();
         failAt = now + options.timeout().toNanos();
@@ -139,13 +144,34 @@ final class ScheduledCheck {
         }
     }
 
-    /** Has the next call start as soon as none is running. */
-    void makeDue() {
+    @Override
+    public void makeDue() {
         dueAt = clock.elapsedNanos();
     }
 
-    boolean isRunning() {
+    @Override
+    public long calls() {
+        return calls;
+    }
+
+    @Override
+    public boolean isRunning() {
         return call != null;
+    }
+
+    @Override
+    public boolean isOverdue() {
+        return overdue;
+    }
+
+    @Override
+    public boolean runsOn(Thread thread) {
+        return call != null && call.runsOn(thread);
+    }
+
+    @Override
+    public long timeoutNanos() {
+        return options.timeout().toNanos();
     }
 
     /** Interrupts a running call if its options allow that. */

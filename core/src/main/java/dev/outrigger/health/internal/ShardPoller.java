@@ -2,7 +2,9 @@ package dev.outrigger.health.internal;
 
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Polls the shard provider every second and after each signal of the host, one call at a time. The result of a late
  * call is still used, with its real age, since old states are better than none.
  *
- * <p>Guarded by the lock of the monitor, except for the signal.
+ * <p>Most polls return at once and find nothing new. So after a quick poll, the monitor does not wait for the next one: that wakes it only
+ * if something has changed.
+ *
+ * <p>Guarded by the lock of the monitor, except for the volatile fields.
  */
-final class ShardPoller {
+final class ShardPoller implements CallSchedule {
 
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(1);
@@ -25,6 +30,12 @@ final class ShardPoller {
     /** The shortest time between two calls, so that a host that signals often does not cause constant polling. */
     private static final long MIN_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private static final long QUICK = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** The least time left to a call that the monitor finds running. While it slept, it could not tell a pause of the JVM from a slow call. */
+    private static final long MIN_AWAITED = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final List<IsolatedObserver> observers = new CopyOnWriteArrayList<>();
     private final ShardProvider provider;
     private final int quickId;
     private final ShardRule rule;
@@ -34,15 +45,22 @@ final class ShardPoller {
     /** Set by threads of the host, cleared by the monitor thread. */
     private volatile boolean signalled;
 
+    /** Whether the monitor waits for the end of the running call, or else of the next one. */
+    private volatile boolean awaited = true;
+
+    /** Whether the call has found the same states as the one before. Used by one call after the other. */
+    private volatile boolean unchanged;
+
     /** Whether the provider has the change listener. Used by one call after the other. */
     private boolean subscribed;
 
     private @Nullable TimedCall<ShardPollResult> call;
     private boolean overdue;
     private long timeout = TIMEOUT;
-    private long startedAt;
+    private long failAt;
     private long startedElapsedAt;
-    private boolean startedOnce;
+    private long calls;
+    private boolean due = true;
     private @Nullable ShardPollResult latest;
     private long latestActiveNanos;
     private boolean expired;
@@ -57,9 +75,17 @@ final class ShardPoller {
         this.clock = clock;
     }
 
+    void addObserver(ShardObserver observer) {
+        observers.add(new IsolatedObserver(observer));
+    }
+
     /** Processes all events up to the given active time. Returns whether the report of the shards has changed. */
     boolean advance(long now) {
         boolean changed = collectResult();
+        if (call != null && !awaited) {
+            awaited = true;
+            failAt = now + Math.max(failAt - now, MIN_AWAITED);
+        }
         changed |= checkTimeout(now);
         changed |= checkExpiry(now);
         return changed;
@@ -68,44 +94,91 @@ final class ShardPoller {
     /**
      * Returns a call for the caller to submit, if one is due.
      *
-     * @param wake wakes the monitor thread; called when the call ends, and when the host signals a change
+     * @param wake wakes the monitor thread; called when the call ends, unless nobody needs to know, and when the host signals a change
      */
     Optional<TimedCall<ShardPollResult>> startIfDue(long now, Runnable wake) {
-        if (call != null || (startedOnce && clock.elapsedNanos() - dueAt() < 0)) {
+        if (call != null || untilDue() > (signalled ? 0 : CallSchedule.slack(INTERVAL))) {
             return Optional.ofNullable(call).filter(last -> !last.isSubmitted());
         }
         // Cleared before the call, so that a change during the call triggers another one.
         signalled = false;
-        startedOnce = true;
-        startedAt = now;
+        unchanged = false;
+        due = false;
+        calls++;
+        failAt = now + timeout;
         startedElapsedAt = clock.elapsedNanos();
-        TimedCall<ShardPollResult> started = new TimedCall<>(() -> poll(wake), clock, wake);
+        ShardPollResult previous = latest;
+        TimedCall<ShardPollResult> started = new TimedCall<>(() -> poll(previous, wake), clock, () -> {
+            if (awaited || !unchanged) {
+                wake.run();
+            }
+        });
         call = started;
         return Optional.of(started);
     }
 
     long nextEventAt() {
-        if (call == null) {
-            return clock.activeNanos() + (startedOnce ? dueAt() - clock.elapsedNanos() : 0);
+        if (!isAwaited()) {
+            return clock.activeNanos() + untilDue();
         }
         // After the timeout, only the age of the last states has to be checked, once a second.
-        return overdue ? clock.activeNanos() + INTERVAL : startedAt + timeout;
+        return overdue ? clock.activeNanos() + INTERVAL : failAt;
     }
 
-    boolean isRunning() {
+    /** Tells whether a call runs for whose end the monitor waits. */
+    boolean isAwaited() {
+        return call != null && awaited;
+    }
+
+    @Override
+    public long calls() {
+        return calls;
+    }
+
+    @Override
+    public boolean isRunning() {
         return call != null;
+    }
+
+    @Override
+    public boolean isOverdue() {
+        return overdue;
+    }
+
+    @Override
+    public boolean runsOn(Thread thread) {
+        return call != null && call.runsOn(thread);
+    }
+
+    @Override
+    public long timeoutNanos() {
+        return timeout;
+    }
+
+    @Override
+    public void makeDue() {
+        due = true;
+        awaited = true;
     }
 
     ShardReport report() {
         Optional<ShardFault> currentFault = Optional.ofNullable(fault);
         if (latest == null) {
             return new ShardReport(
-                    Optional.empty(), Optional.empty(), false, false, currentFault, failures, singleNode);
+                    Optional.empty(),
+                    Optional.empty(),
+                    ShardsAtFault.NONE,
+                    false,
+                    false,
+                    currentFault,
+                    failures,
+                    singleNode);
         }
         ShardPollResult current = expired ? latest.allUnavailable() : latest;
         return new ShardReport(
                 Optional.of(current.counts()),
                 current.quick(),
+                current.atFault(),
                 current.ruleHolds(),
                 expired,
                 currentFault,
@@ -114,7 +187,7 @@ final class ShardPoller {
     }
 
     /** Runs on a check thread, since {@code onChange} may hang or throw too. */
-    private ShardPollResult poll(Runnable wake) throws Exception {
+    private ShardPollResult poll(@Nullable ShardPollResult previous, Runnable wake) throws Exception {
         if (!subscribed) {
             provider.onChange(() -> {
                 signalled = true;
@@ -122,12 +195,14 @@ final class ShardPoller {
             });
             subscribed = true; // Not before, so that a call that throws is made again.
         }
-        return ShardCounter.poll(provider, quickId, rule);
+        ShardPollResult result = ShardCounter.poll(provider, quickId, rule, observers.toArray(new IsolatedObserver[0]));
+        unchanged = previous != null && result.isSameAs(previous);
+        return result;
     }
 
-    /** Returns an elapsed time: after a long pause the next call starts at once, since the last states are as old as the pause. */
-    private long dueAt() {
-        return startedElapsedAt + (signalled ? MIN_INTERVAL : INTERVAL);
+    /** Counts elapsed time: after a long pause the next call starts at once, since the last states are as old as the pause. */
+    private long untilDue() {
+        return due ? 0 : startedElapsedAt + (signalled ? MIN_INTERVAL : INTERVAL) - clock.elapsedNanos();
     }
 
     private boolean collectResult() {
@@ -137,7 +212,7 @@ final class ShardPoller {
         }
         boolean changed = overdue || fault != null;
         if (result.value().isPresent()) {
-            changed |= !result.value().get().equals(latest);
+            changed |= !unchanged;
             latest = result.value().get();
             latestActiveNanos = call.startActiveNanos();
             fault = null;
@@ -145,14 +220,16 @@ final class ShardPoller {
             changed = true;
             fail(ShardFault.Kind.FAILED, result.failure());
         }
-        timeout = result.activeNanos() - call.startActiveNanos() < TIMEOUT ? TIMEOUT : TIMEOUT_WHEN_SLOW;
+        long duration = result.activeNanos() - call.startActiveNanos();
+        timeout = duration < TIMEOUT ? TIMEOUT : TIMEOUT_WHEN_SLOW;
+        awaited = due || changed || duration > QUICK;
         call = null;
         overdue = false;
         return changed;
     }
 
     private boolean checkTimeout(long now) {
-        if (call == null || overdue || now - (startedAt + timeout) < 0) {
+        if (call == null || overdue || now - failAt < 0) {
             return false;
         }
         overdue = true;

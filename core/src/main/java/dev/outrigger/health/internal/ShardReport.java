@@ -18,14 +18,22 @@ import java.util.Optional;
 public record ShardReport(
         Optional<ShardCounts> counts,
         Optional<ShardStatus> quick,
+        ShardsAtFault atFault,
         boolean ruleHolds,
         boolean expired,
         Optional<ShardFault> fault,
         long failures,
         boolean singleNode) {
 
-    static final ShardReport NO_PROVIDER =
-            new ShardReport(Optional.of(ShardCounts.NONE), Optional.empty(), true, false, Optional.empty(), 0, false);
+    static final ShardReport NO_PROVIDER = new ShardReport(
+            Optional.of(ShardCounts.NONE),
+            Optional.empty(),
+            ShardsAtFault.NONE,
+            true,
+            false,
+            Optional.empty(),
+            0,
+            false);
 
     /** Tells whether the shards make the node degraded. */
     public boolean degrades() {

@@ -117,6 +117,10 @@ final class TimedCall<T> implements Runnable {
                 .toList();
     }
 
+    synchronized boolean runsOn(Thread other) {
+        return other.equals(thread);
+    }
+
     synchronized void interrupt() {
         if (thread != null) {
             thread.interrupt();

@@ -8,7 +8,7 @@ import org.slf4j.event.Level;
  * One status change. Immutable.
  *
  * @param level how urgent the change is: ERROR if the node is not live any more, WARN if something else turned bad, else INFO
- * @param subject what changed: {@code lifecycle}, {@code health}, {@code ready}, or {@code check:NAME}
+ * @param subject what changed: {@code lifecycle}, {@code health}, {@code ready}, {@code traffic}, or {@code check:NAME}
  * @param from the status before
  * @param to the status after
  * @param reason the cause, shown to authorised readers only; empty if there is none

@@ -10,6 +10,10 @@ import org.slf4j.event.Level;
 /** The last status changes, oldest first. Written while holding the lock of the monitor, read by any thread. */
 final class TransitionHistory {
 
+    static final String TRAFFIC = "traffic";
+
+    private static final String ACCEPTED = "accepted";
+    private static final String REFUSED = "refused";
     private static final int MAX_ENTRIES = 64;
 
     /** Guarded by itself. */
@@ -78,7 +82,51 @@ final class TransitionHistory {
         } else if (!before.isReady() && after.isReady()) {
             found.add(change(after, Level.INFO, "ready", "not_ready", "ready", "", ""));
         }
+        addTraffic(found, before, after);
         return found;
+    }
+
+    /** Also adds new reasons of a refusal. Otherwise a node that starts or becomes ready with a broken shard would only say that it is ready. */
+    private static void addTraffic(List<Transition> found, HealthReport before, HealthReport after) {
+        String from = before.takesTraffic() ? ACCEPTED : REFUSED;
+        if (after.takesTraffic()) {
+            if (!before.takesTraffic()) {
+                found.add(change(after, Level.INFO, TRAFFIC, from, ACCEPTED, "", ""));
+            }
+            return;
+        }
+        List<String> reasons = knownTrafficReasons(after);
+        if (before.takesTraffic()
+                || (!after.isDraining() && !reasons.isEmpty() && !reasons.equals(knownTrafficReasons(before)))) {
+            String why = Explanation.refusesTraffic(after);
+            // A drain is on purpose, and a node that joins its cluster has never had traffic.
+            boolean expected = after.isDraining()
+                    || (!before.takesTraffic() && reasons.equals(List.of(Explanation.MEMBER_NOT_UP)));
+            found.add(change(after, expected ? Level.INFO : Level.WARN, TRAFFIC, from, REFUSED, why, why));
+        }
+    }
+
+    /** Describes the refusal with which a node starts, since a gate can stay closed for long. Codes suffice, and texts would slow the start. */
+    static Transition ofStart(HealthReport report) {
+        String why = String.join(", ", report.trafficReasons());
+        return change(report, Level.INFO, TRAFFIC, "unknown", REFUSED, why, why);
+    }
+
+    /** Leaves out what each start has: the time until the gates open, and until the first results are there. */
+    private static List<String> knownTrafficReasons(HealthReport report) {
+        if (!report.started()) {
+            return List.of();
+        }
+        List<String> reasons = new ArrayList<>(report.trafficReasons());
+        for (CheckReport check : report.checks()) {
+            if (check.status() == CheckStatus.UNKNOWN) {
+                reasons.remove("check:" + check.name());
+            }
+        }
+        if (report.shards().counts().isEmpty() && report.shards().fault().isEmpty()) {
+            reasons.remove("shards");
+        }
+        return reasons;
     }
 
     private static void addCheck(List<Transition> found, HealthReport report, CheckReport before, CheckReport after) {

@@ -48,17 +48,26 @@ final class TransitionLog {
     /** Returns a text such as {@code node-1: check:disk is unhealthy: read-only} or {@code node-1: the node is ready}. */
     static String message(String member, Transition change, HealthReport report) {
         String subject = change.subject().startsWith("check:") ? change.subject() : "the node";
-        String message = member + ": " + subject + " is " + change.to().replace('_', ' ') + readiness(change, report);
+        String message = change.subject().equals(TransitionHistory.TRAFFIC)
+                ? member + ": the node " + traffic(report)
+                : member + ": " + subject + " is " + change.to().replace('_', ' ') + readiness(change, report);
         return change.explanation().isEmpty() ? message : message + ": " + change.explanation();
     }
 
     /** Returns what the pairs do not say. */
     private static String brief(Transition change, HealthReport report) {
+        if (change.subject().equals(TransitionHistory.TRAFFIC)) {
+            return "The node " + traffic(report) + ".";
+        }
         if (change.from().equals(change.to())) {
             return "The cause has changed.";
         }
         boolean misleads = !readiness(change, report).isEmpty() && !report.isReady();
         return misleads ? "The status has changed, and the node is not ready." : "The status has changed.";
+    }
+
+    private static String traffic(HealthReport report) {
+        return report.takesTraffic() ? "takes traffic" : "refuses traffic at /health/quick";
     }
 
     /** Readers take "healthy" and "degraded" for "ready", and a node that was never ready has no other line to correct them. */

@@ -45,6 +45,7 @@ public final class StatusPage {
             "moved.js",
             "overview.js",
             "poll.js",
+            "probes.js",
             "problems.js",
             "shards.js",
             "style.css",

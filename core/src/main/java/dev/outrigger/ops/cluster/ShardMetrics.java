@@ -1,20 +1,18 @@
 package dev.outrigger.ops.cluster;
 
 import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.health.internal.ShardObserver;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.shard.ShardProvider;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +25,12 @@ public final class ShardMetrics {
 
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
 
-    private final ShardProvider shards;
+    private final ShardChanges changes = new ShardChanges();
     private final Callable<RestartSafety> shardSafety;
     private final CallTracker calls;
     private final BooleanSupplier onlyMember;
     private final LongSupplier nanoTime;
 
-    private int[] ids = {};
-    private volatile Changes changes = new Changes(0, 0);
     private volatile @Nullable Safety safety;
 
     /**
@@ -43,51 +39,31 @@ public final class ShardMetrics {
      * @param onlyMember returns whether there is no other node
      */
     public ShardMetrics(
-            ShardProvider shards,
-            Callable<RestartSafety> shardSafety,
-            CallTracker calls,
-            BooleanSupplier onlyMember,
-            LongSupplier nanoTime) {
-        this.shards = shards;
+            Callable<RestartSafety> shardSafety, CallTracker calls, BooleanSupplier onlyMember, LongSupplier nanoTime) {
         this.shardSafety = shardSafety;
         this.calls = calls;
         this.onlyMember = onlyMember;
         this.nanoTime = nanoTime;
     }
 
-    /** How many shards were opened and closed since the start. */
-    private record Changes(long arrived, long left) {}
-
     private record Safety(boolean safe, long nanos) {}
 
+    /** Returns what must take part in the polls of the shards. */
+    public ShardObserver observer() {
+        return changes;
+    }
+
     /**
-     * Asks the host.
+     * Asks the host for its replicas.
      *
      * @throws Exception if the host throws
      */
     public void update() throws Exception {
-        IntStream.Builder visited = IntStream.builder();
-        shards.visitShards((id, name, status, leadership, term, commitIndex, lastApplied) -> {
-            visited.add(id);
-            return true;
-        });
-        int[] now = visited.build().toArray();
-        if (!Arrays.equals(now, ids)) {
-            changes = new Changes(changes.arrived() + missing(now, ids), changes.left() + missing(ids, now));
-            ids = now;
-        }
         if (!calls.hasOverdueCall()) {
             RestartSafety current = calls.call(shardSafety);
             boolean safe = (onlyMember.getAsBoolean() ? current.forOnlyMember() : current).isSafe();
             safety = new Safety(safe, nanoTime.getAsLong());
         }
-    }
-
-    /** Counts the ids that another list does not have. Both ascend. */
-    private static long missing(int[] ids, int[] others) {
-        return Arrays.stream(ids)
-                .filter(id -> Arrays.binarySearch(others, id) < 0)
-                .count();
     }
 
     /**
@@ -103,11 +79,11 @@ public final class ShardMetrics {
                         MetricFamily.counter(
                                 prefix + "_shard_arrivals_total",
                                 "Shards that were opened on this node.",
-                                () -> changes.arrived()),
+                                changes::arrived),
                         MetricFamily.counter(
                                 prefix + "_shard_departures_total",
                                 "Shards that were closed on this node.",
-                                () -> changes.left()),
+                                changes::left),
                         MetricFamily.ofEach(
                                 MetricType.GAUGE,
                                 prefix + "_restart_safe",

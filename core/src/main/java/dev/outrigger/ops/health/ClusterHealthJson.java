@@ -56,6 +56,7 @@ final class ClusterHealthJson {
                 .field("leading", JsonSchema.integer().nullable())
                 .field("open", JsonSchema.integer().nullable())
                 .field("impaired", JsonSchema.integer().nullable())
+                .field("takes_traffic", JsonSchema.bool().nullable())
                 .named("MemberRow");
     }
 
@@ -95,7 +96,10 @@ final class ClusterHealthJson {
                 .anyField("open", shards.map(known -> known.open().count()).orElse(null))
                 .anyField(
                         "impaired",
-                        shards.map(known -> known.impaired().count()).orElse(null));
+                        shards.map(known -> known.impaired().count()).orElse(null))
+                .anyField(
+                        "takes_traffic",
+                        details.map(MemberDetails::takesTraffic).orElse(null));
     }
 
     /** Writes how many shards there are, and the first ids. */

@@ -17,9 +17,10 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
 
     @Override
     public Response respond(ProbeResponses responses, ProbeQuery query) {
-        if (hasEncodedResponse(query)) {
+        if (query.isDefault()) {
             ReportResponses.Health encoded = responses.at(query.detailLevel()).health();
             return encoded.complete()
+                    .filter(withEmptyList -> query.includeShards())
                     .map(Response.class::cast)
                     .orElseGet(() -> json(responses, query, responses.report(), encoded.partial()));
         }
@@ -48,7 +49,7 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
 
     @Override
     public boolean renew(ProbeResponses responses, ProbeQuery query, long uptimeNanos) {
-        if (!hasEncodedResponse(query)) {
+        if (!query.isDefault()) {
             return false;
         }
         responses.at(query.detailLevel()).renewHealth(responses.report(), uptimeNanos);
@@ -58,10 +59,6 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
     @Override
     public VerdictETag etag(ProbeResponses responses) {
         return responses.etags().health();
-    }
-
-    private static boolean hasEncodedResponse(ProbeQuery query) {
-        return query.isDefault() && query.includeShards();
     }
 
     private Response json(

@@ -3,6 +3,7 @@ package dev.outrigger.ops.health;
 import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.internal.CheckReport;
+import dev.outrigger.health.internal.CheckRound;
 import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -21,6 +22,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.text.TypedValues;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -51,7 +53,11 @@ public final class HealthRoutes {
 
     private static final Log LOG = Log.of("outrigger.health");
 
+    /** How often a thread that waits for the checks looks whether the monitor still works. */
+    private static final Duration ROUND_WAIT = Duration.ofMillis(100);
+
     private final String nodeId;
+    private final HealthMonitor monitor;
     private final HealthJson healthJson;
     private final ProbeResponseCache responseCache;
     private final LongPolls longPolls;
@@ -65,6 +71,7 @@ public final class HealthRoutes {
     private HealthRoutes(
             HealthJson json, HealthMonitor monitor, Executor lane, EventLoopScheduler loop, LongSupplier nanoTime) {
         this.nodeId = json.nodeId();
+        this.monitor = monitor;
         this.healthJson = json;
         this.responseCache = new ProbeResponseCache(monitor, healthJson);
         this.longPolls = new LongPolls(responseCache, loop);
@@ -101,6 +108,30 @@ public final class HealthRoutes {
     /** Tells whether {@code /ready} or {@code /health/quick} has ever been 200, so that a load balancer may use this node. */
     public boolean mayHaveTraffic() {
         return traffic.isSet();
+    }
+
+    /**
+     * Runs all checks and reads the shards, and waits until the probes show the outcomes. Never call it on the event loop.
+     *
+     * @throws IllegalStateException if the caller is a check, or the monitor is closed or has stalled
+     */
+    public void runChecks() throws InterruptedException {
+        requireWorkingMonitor();
+        CheckRound round = monitor.beginRound();
+        shardListCache.invalidate();
+        while (!round.await(ROUND_WAIT)) {
+            requireWorkingMonitor();
+        }
+    }
+
+    private void requireWorkingMonitor() {
+        if (monitor.isClosed()) {
+            throw new IllegalStateException("The sidecar is closed, so its checks no longer run. Start a new one.");
+        }
+        if (report().monitor() != MonitorState.RUNNING) {
+            throw new IllegalStateException(
+                    "The health checks have stopped running. Look at the thread outrigger-monitor in a thread dump, and at the use of memory.");
+        }
     }
 
     /** Returns a notifier of a listener, which the caller starts and closes. */
@@ -179,7 +210,7 @@ public final class HealthRoutes {
                 "monitor_stalled: " + Explanation.of(report, "monitor_stalled").text();
         switch (report.monitor()) {
             case RUNNING -> LOG.info("{}: the health monitor reports again", nodeId);
-            case STALLED -> LOG.warn("{}: the node is not ready: {}", nodeId, reason);
+            case STALLED -> LOG.warn("{}: the node is not ready, and refuses traffic: {}", nodeId, reason);
             case DEAD -> LOG.error("{}: the node is unhealthy: {}", nodeId, reason);
         }
     }

@@ -66,6 +66,9 @@ final class ShardListCache {
     /** Why there is no new list; empty if there is one. */
     private String failure = "";
 
+    /** Whether new requests need a list that has not been begun yet. Set on any thread. */
+    private volatile boolean invalid;
+
     private boolean running;
     private boolean overdue;
     private long runCount;
@@ -82,7 +85,15 @@ final class ShardListCache {
         this.endedAt = nanoTime.getAsLong() - MAX_AGE_NANOS;
     }
 
-    private record Waiter(ShardListResponse pending, CompletableFuture<Response> response) {}
+    /**
+     * @param firstRun the number of the first run whose list is new enough
+     */
+    private record Waiter(ShardListResponse pending, CompletableFuture<Response> response, long firstRun) {}
+
+    /** Has later requests answered from a call of the provider that begins after this one. Called on any thread. */
+    void invalidate() {
+        invalid = true;
+    }
 
     /**
      * Adds the list of shards to a response, now or within half a second. Who asks for a part of them waits for a second.
@@ -90,7 +101,7 @@ final class ShardListCache {
      * @param hung whether a call of the provider hangs, so that no further thread should be blocked by it
      */
     Response respond(ShardListResponse pending, boolean hung) {
-        if (!running && nanoTime.getAsLong() - endedAt < MAX_AGE_NANOS) {
+        if (!running && !invalid && nanoTime.getAsLong() - endedAt < MAX_AGE_NANOS) {
             ShardListJson list = latest;
             return failure.isEmpty() && list != null
                     ? pending.withShards(this, list)
@@ -102,7 +113,7 @@ final class ShardListCache {
         if (!running && !start()) {
             return pending.withoutShards(BUSY);
         }
-        Waiter waiter = new Waiter(pending, new CompletableFuture<>());
+        Waiter waiter = new Waiter(pending, new CompletableFuture<>(), invalid ? runCount + 1 : runCount);
         waiters.add(waiter);
         return Response.async(waiter.response(), () -> waiters.remove(waiter));
     }
@@ -138,10 +149,12 @@ final class ShardListCache {
     }
 
     private boolean start() {
+        invalid = false;
         try {
             ShardListJson list = reusableList();
             lane.execute(() -> write(list));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+            invalid = true;
             return false;
         }
         running = true;
@@ -202,10 +215,13 @@ final class ShardListCache {
             latest = list;
         }
         completeWaiters(
-                waiter -> true,
+                waiter -> waiter.firstRun() <= runCount,
                 waiter -> reason.isEmpty()
                         ? waiter.pending().withShards(this, list)
                         : waiter.pending().withoutShards(reason));
+        if (!waiters.isEmpty() && !running && !start()) {
+            completeWaiters(waiter -> true, waiter -> waiter.pending().withoutShards(BUSY));
+        }
     }
 
     private boolean isRunning(long run) {

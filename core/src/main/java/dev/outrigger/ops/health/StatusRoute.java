@@ -3,6 +3,7 @@ package dev.outrigger.ops.health;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.Lifecycle;
+import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.http.Handler;
@@ -52,6 +53,10 @@ public final class StatusRoute implements Handler {
                             .optional("headline", JsonSchema.string())
                             .optional("problems", JsonSchema.listOf(StatusProblems.SCHEMA))
                             .optional("previous_run", PreviousRun.SCHEMA)
+                            .field("live", JsonSchema.bool())
+                            .field("takes_traffic", JsonSchema.bool())
+                            .field("traffic_reasons", JsonSchema.listOf(JsonSchema.string()))
+                            .optional("traffic_message", JsonSchema.string())
                             .named("Status"));
 
     private final String outriggerVersion = OutriggerVersion.get();
@@ -173,7 +178,17 @@ public final class StatusRoute implements Handler {
             if (request.canSeeDetails() && node.previousRun().isPresent()) {
                 json.object("previous_run", node.previousRun().get()::write);
             }
+            writeOtherProbes(json, report, request);
         }));
+    }
+
+    private static void writeOtherProbes(JsonWriter json, HealthReport report, Request request) {
+        json.field("live", report.isLive())
+                .field("takes_traffic", report.takesTraffic())
+                .strings("traffic_reasons", report.trafficReasons());
+        if (!report.takesTraffic() && request.canSeeDetails()) {
+            json.field("traffic_message", Explanation.refusesTraffic(report));
+        }
     }
 
     private boolean mayWrite(Request request) {

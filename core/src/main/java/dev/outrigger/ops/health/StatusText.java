@@ -190,8 +190,22 @@ public final class StatusText implements Handler {
                 .orElse("");
         table.add(
                 "node",
-                node.nodeId() + ", version " + node.version() + ", up for " + brief(report.uptime())
-                        + (report.isReady() ? ", ready" : ", not ready") + maintenance);
+                node.nodeId() + ", version " + node.version() + ", up for " + brief(report.uptime()) + ", "
+                        + readiness(report.isReady(), report.takesTraffic()) + maintenance);
+        if (!report.takesTraffic()) {
+            String why = switch (detailLevel) {
+                case SUMMARY -> String.join(", ", report.trafficReasons());
+                case FULL -> Explanation.refusesTraffic(report);
+            };
+            table.add("", node.pathPrefix() + "/health/quick answers 503: " + why);
+        }
+    }
+
+    private static String readiness(boolean ready, boolean takesTraffic) {
+        if (!ready) {
+            return "not ready";
+        }
+        return takesTraffic ? "ready" : "ready but refuses traffic";
     }
 
     private static List<String> members(ClusterHealth cluster) {
@@ -232,7 +246,7 @@ public final class StatusText implements Handler {
     }
 
     private static String describe(MemberDetails details) {
-        return (details.ready() ? " and ready" : " and not ready") + ", leads " + count(details.leading());
+        return " and " + readiness(details.ready(), details.takesTraffic()) + ", leads " + count(details.leading());
     }
 
     private static String count(int shards) {

@@ -67,7 +67,7 @@ public final class SummaryRoute implements Handler {
     private record Published(long number, MemberSummary summary, String etag, CompleteResponse response, long nanos) {}
 
     /**
-     * Returns the handler, subscribes it to the reports of a monitor, and starts the check that reads the shards.
+     * Returns the handler, and subscribes it to the reports of a monitor.
      *
      * @param shards the shards of this node
      * @param shardsAllowRestart whether this node can go down now without risk for a shard, if that is known; must not block
@@ -81,13 +81,6 @@ public final class SummaryRoute implements Handler {
             LongSupplier nanoTime) {
         SummaryRoute route = new SummaryRoute(monitor, times, shards, shardsAllowRestart, nanoTime);
         monitor.addListener(route::publish);
-        monitor.startBackgroundCheck("cluster shards", LocalShards.OPTIONS, () -> {
-            try {
-                return shards.check();
-            } finally {
-                monitor.requestReport(); // The summary is renewed only with a report, and a quiet node has none.
-            }
-        });
         return route;
     }
 
@@ -136,7 +129,7 @@ public final class SummaryRoute implements Handler {
     @Override
     public Response handle(Request request) {
         request.notes().periodic();
-        monitor.requestReport(); // The check of the shards may hang.
+        monitor.requestReport(); // The poll of the shards may hang.
         Published current = latest;
         if (current == null || nanoTime.getAsLong() - current.nanos() > MAX_AGE_NANOS) {
             throw Problem.busy(

@@ -164,11 +164,17 @@ class HealthMonitorLifecycleTest {
                 .containsExactly(
                         tuple("lifecycle", "starting", "running", ""),
                         tuple("ready", "not_ready", "ready", ""),
+                        tuple("traffic", "refused", "accepted", ""),
                         tuple("lifecycle", "running", "draining", ""),
                         tuple(
                                 "ready",
                                 "ready",
                                 "not_ready",
+                                "draining: the node is shutting down or leaving its cluster"),
+                        tuple(
+                                "traffic",
+                                "accepted",
+                                "refused",
                                 "draining: the node is shutting down or leaving its cluster"));
     }
 
@@ -179,6 +185,7 @@ class HealthMonitorLifecycleTest {
         recovery.close("replaying again");
 
         assertThat(monitor.healthMonitor.transitions())
+                .filteredOn(Transition::subject, "ready")
                 .last()
                 .returns("gate:recovery: replaying again", Transition::reason)
                 .returns("gate:recovery: replaying again. " + BuiltInReason.GATE.action(), Transition::explanation);

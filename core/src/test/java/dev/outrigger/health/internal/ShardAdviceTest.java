@@ -2,7 +2,9 @@ package dev.outrigger.health.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +12,22 @@ import org.junit.jupiter.api.Test;
 
 /** A restore replaces data, so it is advised only where shards are known to be missing. */
 class ShardAdviceTest {
+
+    @Test
+    void theShardsInTheWorstStateAreNamed() {
+        ShardState leaderless = new ShardState(0, ShardStatus.HEALTHY, Leadership.NONE, 1, 1, 1);
+        ShardState degraded = ShardState.unreplicated(1, ShardStatus.DEGRADED).withName("a\nb");
+        ShardState unavailable = ShardState.unreplicated(2, ShardStatus.UNAVAILABLE);
+
+        assertThat(message(leaderless)).endsWith(". Shard 0 is without a leader.");
+        assertThat(message(leaderless, degraded)).endsWith(". Shard 1 is degraded.");
+        assertThat(message(leaderless, degraded, unavailable)).endsWith(". Shard 2 is unavailable.");
+    }
+
+    private static String message(ShardState... shards) {
+        return Explanation.of(polled(FakeShardProvider.of(shards)).report(), "shards")
+                .message();
+    }
 
     @Test
     void aShardThatIsDegradedNeedsNoRestore() {

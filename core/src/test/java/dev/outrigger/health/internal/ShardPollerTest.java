@@ -15,12 +15,28 @@ import dev.outrigger.shard.ShardRule;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardVisitor;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ShardPollerTest {
 
     private final FakeShardProvider shards =
             FakeShardProvider.of(shard(3, HEALTHY), shard(7, DEGRADED), shard(8, UNAVAILABLE));
+
+    @Test
+    void theValuesOfAHashMapMayHaveAnyOrder() {
+        Map<Integer, ShardState> open = new HashMap<>();
+        open.put(3, shard(3, HEALTHY));
+        open.put(17, shard(17, UNAVAILABLE));
+        assertThat(open.keySet()).containsExactly(17, 3);
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(ShardProvider.of(32, open::values)));
+
+        monitor.runDueChecks();
+
+        assertThat(monitor.report().shards().counts()).contains(new ShardCounts(32, 2, 1, 0, 1, 0));
+        assertThat(monitor.report().takesTraffic()).isTrue();
+    }
 
     @Test
     void shardsAreCountedByStatus() {
@@ -254,7 +270,7 @@ class ShardPollerTest {
     @Test
     void aRepeatedIdIsRefused() {
         shards.setStates(shard(7, HEALTHY), shard(7, HEALTHY));
-        assertDismissed("it reports shard 7 after shard 7, but ids must ascend from 0 or higher.");
+        assertDismissed("it reports shard 7 twice.");
     }
 
     @Test

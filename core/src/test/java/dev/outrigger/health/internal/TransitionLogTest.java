@@ -44,6 +44,15 @@ class TransitionLogTest {
     }
 
     @Test
+    void aNodeThatStartsWithAClosedGateSaysThatItRefusesTraffic() {
+        ManualMonitor monitor = new ManualMonitor(
+                HealthMonitor.builder().member("node-1").gate(ReadinessGate.closed("recovery", "reading")));
+
+        assertThat(lines(monitor))
+                .containsExactly("INFO node-1: the node refuses traffic at /health/quick: starting, gate:recovery");
+    }
+
+    @Test
     void theLinesAboutTheNodeRepeatOnlyTheFirstSentenceOfACheck() {
         ManualMonitor monitor = start(CheckOptions.readiness());
         check.setResult(HealthResult.unhealthy("The disk is full. Free space."));
@@ -68,7 +77,8 @@ class TransitionLogTest {
                 .containsExactly(
                         "WARN node-1: check:disk is unhealthy: read-only",
                         "WARN node-1: the node is degraded and not ready: check:disk: read-only",
-                        "WARN node-1: the node is not ready: check:disk: read-only");
+                        "WARN node-1: the node is not ready: check:disk: read-only",
+                        "WARN node-1: the node refuses traffic at /health/quick: check:disk: read-only");
     }
 
     @Test
@@ -78,7 +88,10 @@ class TransitionLogTest {
                 HealthMonitor.builder().member("node-1").check("disk", CheckOptions.readiness(), check));
         monitor.runDueChecks();
 
-        assertThat(lines(monitor)).endsWith("WARN node-1: the node is degraded and not ready: check:disk: read-only");
+        assertThat(lines(monitor))
+                .endsWith(
+                        "WARN node-1: the node is degraded and not ready: check:disk: read-only",
+                        "WARN node-1: the node refuses traffic at /health/quick: check:disk: read-only");
     }
 
     @Test
@@ -105,7 +118,8 @@ class TransitionLogTest {
                 .containsExactly(
                         "ERROR node-1: check:disk is unhealthy: a worker died",
                         "ERROR node-1: the node is unhealthy: check:disk: a worker died",
-                        "WARN node-1: the node is not ready: check:disk: a worker died");
+                        "WARN node-1: the node is not ready: check:disk: a worker died",
+                        "WARN node-1: the node refuses traffic at /health/quick: check:disk: a worker died");
     }
 
     @Test
@@ -204,8 +218,10 @@ class TransitionLogTest {
                         "INFO node-1: check:disk is healthy",
                         "INFO node-1: the node is healthy",
                         "INFO node-1: the node is ready",
+                        "INFO node-1: the node takes traffic",
                         "INFO node-1: the node is draining",
-                        "INFO node-1: the node is not ready: draining: the node is shutting down or leaving its cluster");
+                        "INFO node-1: the node is not ready: draining: the node is shutting down or leaving its cluster",
+                        "INFO node-1: the node refuses traffic at /health/quick: draining: the node is shutting down or leaving its cluster");
     }
 
     @Test
@@ -217,8 +233,10 @@ class TransitionLogTest {
         assertThat(lines(monitor))
                 .containsExactly(
                         "WARN node-1: the node is not ready: gate:restoring: table orders. "
-                                + BuiltInReason.RESTORING.action(),
-                        "WARN node-1: the node is degraded and not ready: shards: 1 of 1 here unavailable. "
-                                + BuiltInReason.SHARDS_UNAVAILABLE.action());
+                                        + BuiltInReason.RESTORING.action(),
+                                "WARN node-1: the node refuses traffic at /health/quick: gate:restoring: table orders",
+                        "WARN node-1: the node is degraded and not ready: shards: 1 of 1 here unavailable. Shard 0 is unavailable. "
+                                        + BuiltInReason.SHARDS_UNAVAILABLE.action(),
+                                "WARN node-1: the node refuses traffic at /health/quick: gate:restoring: table orders; quick_shard: shard 0 is unavailable, and it decides /health/quick");
     }
 }

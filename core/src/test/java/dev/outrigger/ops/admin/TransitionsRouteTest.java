@@ -28,7 +28,11 @@ class TransitionsRouteTest {
                         "reason":null,"stack":[]},\
                         {"time":"2026-11-21T12:00:00.000Z","subject":"ready","from":"not_ready","to":"ready",\
                         "reason":null,"stack":[]},\
+                        {"time":"2026-11-21T12:00:00.000Z","subject":"traffic","from":"refused","to":"accepted",\
+                        "reason":null,"stack":[]},\
                         {"time":"2026-11-21T12:00:00.000Z","subject":"ready","from":"ready","to":"not_ready",\
+                        "reason":"gate:recovery: again","stack":[]},\
+                        {"time":"2026-11-21T12:00:00.000Z","subject":"traffic","from":"accepted","to":"refused",\
                         "reason":"gate:recovery: again","stack":[]}]}""");
     }
 }

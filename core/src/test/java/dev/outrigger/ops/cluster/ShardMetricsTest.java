@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsRenderer;
@@ -14,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ShardMetricsTest {
@@ -29,17 +30,15 @@ class ShardMetricsTest {
                     .map(id -> ShardState.unreplicated(id, ShardStatus.HEALTHY))
                     .toList());
     private final ShardMetrics metrics = new ShardMetrics(
-            provider,
-            RestartSafety.reader(provider, () -> true),
-            new CallTracker(nanos::get),
-            onlyMember::get,
-            nanos::get);
+            RestartSafety.reader(provider, () -> true), new CallTracker(nanos::get), onlyMember::get, nanos::get);
 
     @Test
-    void shardsThatComeAndGoAreCounted() throws Exception {
+    void shardsThatComeAndGoAreCounted() {
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(provider));
+        monitor.healthMonitor.observeShards(metrics.observer());
         for (List<Integer> next : List.of(List.of(1, 2, 3), List.of(2, 3, 7), List.of(2, 3, 7), List.<Integer>of())) {
             open = next;
-            metrics.update();
+            monitor.advanceAndRun(Duration.ofSeconds(1));
         }
         assertThat(text()).contains("\nx_shard_arrivals_total 4\n", "\nx_shard_departures_total 4\n");
     }
@@ -58,7 +57,7 @@ class ShardMetricsTest {
     @Test
     void restartSafetyIsMissingWhileTheHostDoesNotAnswer() throws Exception {
         metrics.update();
-        open = Stream.of(2, 1).toList(); // Out of order, which discards the visit.
+        open = List.of(2, 2); // A repeated id, which discards the visit.
         assertThatThrownBy(metrics::update).isInstanceOf(IllegalStateException.class);
         assertThat(text()).contains("\nx_restart_safe 1\n");
         nanos.addAndGet(Duration.ofSeconds(16).toNanos());

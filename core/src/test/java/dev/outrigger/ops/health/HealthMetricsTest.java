@@ -12,6 +12,7 @@ import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
 import dev.outrigger.health.internal.ShardReport;
+import dev.outrigger.health.internal.ShardsAtFault;
 import dev.outrigger.health.internal.TrafficRule;
 import dev.outrigger.metrics.internal.Exposition;
 import dev.outrigger.metrics.internal.ExpositionFormat;
@@ -50,6 +51,7 @@ class HealthMetricsTest {
             new ShardReport(
                     Optional.of(new ShardCounts(1024, 16, 14, 1, 1, 0)),
                     Optional.empty(),
+                    new ShardsAtFault(List.of(), ""),
                     true,
                     false,
                     Optional.empty(),

@@ -277,7 +277,7 @@ class HealthRoutesTest {
                         503 [-]cache failed: empty (ready does not depend on it)
                         [-]starting failed: the node has not started yet. %s
                         [-]gate:recovery failed: replaying. %s
-                        [-]shards failed: 2 of 2 here unavailable. %s
+                        [-]shards failed: 2 of 2 here unavailable. Shards 0 and 1 are unavailable. %s
                         ready check failed
                         """.formatted(
                         BuiltInReason.STARTING.action(),

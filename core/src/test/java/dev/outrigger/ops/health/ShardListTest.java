@@ -11,6 +11,7 @@ import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardState;
@@ -40,6 +41,38 @@ class ShardListTest {
             new ShardState(1_000, UNAVAILABLE, Leadership.NONE, -1, -1, -1));
 
     private final ProbeClient client = new ProbeClient(HealthMonitor.builder().shards(shards));
+
+    @Test
+    void aProbeWithoutTheListIsNotEncodedForEachRequest() {
+        client.monitor.runDueChecks();
+        client.onEncode = () -> {
+            throw new AssertionError("encoded");
+        };
+
+        assertThat(client.get("/livez?shards=false")).startsWith("200 ").doesNotContain("\"shards\"");
+        assertThat(client.lane.queuedCount()).isZero();
+    }
+
+    @Test
+    void aListThatWasBegunBeforeItsInvalidationAnswersNoLaterRequest() {
+        ShardListCache cache = new ShardListCache(shards, client.lane, client.loop, client.monitor.clock);
+        ShardListResponse pending = new ShardListResponse(
+                Response.json(200, new byte[0]),
+                new PartialHealthJson(JsonWriter.object(json -> json.field("ok", true)), List.of()),
+                ShardPageQuery.ALL);
+        Response earlier = cache.respond(pending, false);
+        client.lane.runAll();
+
+        shards.setStates();
+        cache.invalidate();
+        Response later = cache.respond(pending, false);
+        client.loop.runDue();
+        client.lane.runAll();
+        client.loop.runDue();
+
+        assertThat(ProbeClient.responseText(earlier)).contains(FIRST);
+        assertThat(ProbeClient.responseText(later)).contains("\"shards\":[]");
+    }
 
     @Test
     void allShardsAreListed() {

@@ -128,7 +128,8 @@ class StalledMonitorTest {
         client.advance(Duration.ofSeconds(1));
         client.lane.runAll();
         assertThat(events.lines())
-                .anyMatch(line -> line.startsWith("WARN node0: the node is not ready: monitor_stalled"));
+                .anyMatch(line ->
+                        line.startsWith("WARN node0: the node is not ready, and refuses traffic: monitor_stalled"));
     }
 
     @Test
@@ -143,7 +144,7 @@ class StalledMonitorTest {
                 "monitor_stalled: the health checks have stopped running. " + BuiltInReason.MONITOR_STALLED.action();
         assertThat(events.lines())
                 .contains(
-                        "WARN node0: the node is not ready: " + reason,
+                        "WARN node0: the node is not ready, and refuses traffic: " + reason,
                         "ERROR node0: the node is unhealthy: " + reason,
                         "INFO node0: the health monitor reports again");
     }

@@ -168,6 +168,7 @@ class StatusTextTest {
                 200 DEGRADED  details need read permission
 
                 node      n1, version 1.2, up for 0s, not ready
+                          /ops/health/quick answers 503: check:disk
                 checks    disk is unhealthy
                 see       /ops/ready?verbose
                 """);

@@ -18,11 +18,12 @@ import org.junit.jupiter.api.Test;
 
 class SummaryRouteTest {
 
-    private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
+    private final ManualMonitor monitor =
+            new ManualMonitor(HealthMonitor.builder().shards(ShardProvider.of(0, List::of)));
     private final SummaryRoute route = SummaryRoute.of(
             monitor.healthMonitor,
             ProblemTimes.of(monitor.healthMonitor, InstantSource.system()),
-            new LocalShards(ShardProvider.of(0, List::of), monitor.clock),
+            LocalShards.of(monitor.healthMonitor, monitor.clock),
             Optional::empty,
             monitor.clock);
 

@@ -1,6 +1,6 @@
 // Starts the page: reads the state of the node again and again, and shows the view that the address names.
 
-import { ADMIN, get } from './api.js';
+import { ADMIN, get, request } from './api.js';
 import * as checks from './checks.js';
 import { h, printable, show } from './dom.js';
 import { sample } from './metrics.js';
@@ -55,7 +55,7 @@ async function load(documents, seconds) {
     render();
 }
 
-/** Callers without the right to read the status see what the probe tells everybody. */
+/** Callers without the right to read the status see what the probes tell everybody. */
 async function refresh() {
     const headline = state.status?.headline;
     if (!isRefused(state)) {
@@ -65,8 +65,15 @@ async function refresh() {
         load(extension.documents()); // They have the replacement notice that explains it.
     }
     if (!state.status) {
-        await load({ ready: 'ready' }, PATIENCE_SECONDS);
+        await Promise.all([load({ ready: 'ready' }, PATIENCE_SECONDS), askQuickProbe()]);
+        render();
     }
+}
+
+/** @type {() => Promise<void>} */
+async function askQuickProbe() {
+    const response = await request('health/quick', {}, PATIENCE_SECONDS).catch(() => undefined);
+    state.takesTraffic = [200, 503].includes(response?.status) ? response.ok : undefined;
 }
 
 async function readRoutes() {

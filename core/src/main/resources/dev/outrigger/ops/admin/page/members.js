@@ -26,12 +26,13 @@ function row({ self, not_well }, node, page) {
             page ? h('a', { href: page }, node.address) : node.address,
             node.address === self && h('small', {}, ' this node')),
         h('td', {}, word(!node.answers ? 'silent' : isAway ? 'unreachable' : isFine ? 'healthy' : node.health)),
-        h('td', { class: node.ready === false && !isAway ? null : 'fine' }, isAway ? UNKNOWN : traffic(node)),
+        h('td', { class: (node.ready === false || node.takes_traffic === false) && !isAway ? null : 'fine' }, isAway ? UNKNOWN : traffic(node)),
         h('td', {}, isAway ? UNKNOWN : shards(node, isFine)),
         h('td', { 'data-label': 'safe to restart' }, isAway ? UNKNOWN : restart(node)));
 }
 
-const traffic = ({ ready }) => (ready == null ? UNKNOWN : ready ? 'ready' : 'not ready');
+const traffic = ({ ready, takes_traffic: takesTraffic }) =>
+    (ready == null ? UNKNOWN : !ready ? 'not ready' : takesTraffic === false ? 'refuses traffic' : 'ready');
 
 function shards({ leading, open, impaired }, isFine) {
     if (open == null) {

@@ -7,6 +7,7 @@ import { facts } from './facts.js';
 import { maintenance } from './maintenance.js';
 import { members, pagesOfMembers } from './members.js';
 import { history } from './metrics.js';
+import { probes } from './probes.js';
 import { problems } from './problems.js';
 import { count } from './text.js';
 
@@ -21,6 +22,7 @@ export function render(state) {
         state.status && state.extension?.notice(state),
         state.status?.maintenance && maintenance(state.status),
         state.status && facts(state),
+        probes(state),
         state.status?.cluster?.nodes.length > 1 && members(state),
         state.status && history().length > 0 && h('div', { id: 'charts' }, history().map(chart)),
         state.status && lastChanges(state.changes),

@@ -13,12 +13,14 @@ const VERDICTS = {
 };
 
 const NOT_READY = ['bad', 'Not ready'];
+const REFUSES_TRAFFIC = ['bad', 'Refuses traffic'];
 const MAINTENANCE = ['warn', 'In maintenance'];
 
 // The sidecar only answers probes. It stops no client, and those of a product such as Kafka never ask it.
 const IN_MAINTENANCE = 'The probes tell load balancers to avoid this node. Clients that connect directly are not affected';
 const UNREADY = 'This node is not ready for traffic';
 const READY = 'This node is ready for traffic';
+const REFUSING = 'This node refuses traffic, although it is ready: /health/quick tells load balancers to avoid it';
 
 /** While a node starts or ends, its health says little. */
 const STAGES = { starting: ['unknown', 'Starting'], draining: ['warn', 'Shutting down'], leave_failed: ['bad', 'Not ready'] };
@@ -30,21 +32,27 @@ export function word(health) {
 }
 
 /** Returns colour, word and reason of the verdict on top of the page. */
-export function verdict({ status, ready }) {
+export function verdict({ status, ready, takesTraffic }) {
     if (!status && !ready) {
         return { tone: 'bad', title: 'No answer', reason: 'This node does not answer. Check that it is running, and that this browser can reach it. The page keeps trying.' };
     }
     if (status) {
         const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
-        const [tone, title] = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? VERDICTS[status.health] : notReady);
+        const refuses = status.ready && status.takes_traffic === false;
+        const health = refuses ? REFUSES_TRAFFIC : VERDICTS[status.health];
+        const [tone, title] = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? health : notReady);
         const { headline } = status;
         const maintenance = status.maintenance && title !== MAINTENANCE[1] && 'This node is in maintenance';
         const traffic = status.maintenance ? IN_MAINTENANCE
-            : !status.ready ? UNREADY : status.health === 'healthy' && !headline ? '' : READY;
+            : !status.ready ? UNREADY
+            : refuses ? REFUSING : status.health === 'healthy' && !headline ? '' : READY;
         const reason = [maintenance, traffic, consequence(status)].filter(Boolean).join('. ');
         return headline && tone === 'good'
             ? { tone: 'warn', title: headline, reason: `All checks pass. ${reason}` }
             : { tone, title: [title, headline].filter(Boolean).join('. '), reason };
+    }
+    if (ready.ok && takesTraffic === false) {
+        return { tone: REFUSES_TRAFFIC[0], title: REFUSES_TRAFFIC[1], reason: REFUSING };
     }
     return ready.ok
         ? { tone: 'good', title: 'Ready', reason: READY }

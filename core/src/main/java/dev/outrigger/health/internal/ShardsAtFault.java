@@ -1,0 +1,15 @@
+package dev.outrigger.health.internal;
+
+import java.util.List;
+
+/**
+ * The shards that messages name, each as {@code 7} or {@code 7 (orders-3)}. Immutable.
+ *
+ * @param first the first unavailable shards; without any, the first degraded ones; and otherwise the first ones without a leader
+ * @param quick the shard that decides {@code /health/quick} if it is unavailable; else empty
+ */
+public record ShardsAtFault(List<String> first, String quick) {
+
+    static final int MAX_NAMED = 3;
+    static final ShardsAtFault NONE = new ShardsAtFault(List.of(), "");
+}
