@@ -703,8 +703,8 @@
                                     <rules>
                                         <requireProperty>
                                             <property>example</property>
-                                            <regex>kv-node|raft-kv|log-store</regex>
-                                            <regexMessage>example: ${example} (expected: kv-node, raft-kv or log-store)</regexMessage>
+                                            <regex>minimal|kv-node|raft-kv|log-store</regex>
+                                            <regexMessage>example: ${example} (expected: minimal, kv-node, raft-kv or log-store)</regexMessage>
                                         </requireProperty>
                                     </rules>
                                 </configuration>

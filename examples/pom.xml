@@ -18,6 +18,7 @@
 
     <modules>
         <module>test-support</module>
+        <module>minimal</module>
         <module>kv-node</module>
         <module>raft-kv</module>
         <module>log-store</module>

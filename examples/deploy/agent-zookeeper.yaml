@@ -74,7 +74,7 @@ spec:
             failureThreshold: 60
           livenessProbe: # It fails only if the whole JVM no longer answers.
             httpGet:
-              path: /livez
+              path: /livez?shards=false
               port: ops
             periodSeconds: 10
             timeoutSeconds: 4

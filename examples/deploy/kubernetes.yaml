@@ -54,7 +54,7 @@ spec:
             failureThreshold: 360
           livenessProbe:
             httpGet:
-              path: /livez
+              path: /livez?shards=false
               port: ops
             periodSeconds: 10
             timeoutSeconds: 4

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.PageCommands;
-import dev.outrigger.testing.PageExample;
 import dev.outrigger.testing.Running;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -16,7 +15,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.openshift.api.model.monitoring.v1.Endpoint;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,10 +66,6 @@ class KubernetesTutorialTest {
     @Test
     void thePodAnswersItsProbesAndGetsItsNoteBackAfterTheVolumeIsDeleted(@TempDir Path directory) throws IOException {
         try (Deployment deployment = Deployment.begin(directory)) {
-            // The example of the README needs the same dependencies, so this build compiles it too.
-            Files.writeString(
-                    deployment.tutorial().directory().resolve("src/main/java/Operations.java"),
-                    PageExample.blocks("README.md").get(0));
             PageCommands shell = deployment.tutorial().shell();
             shell.follow("3. Try it");
             deployment.prepare();

@@ -7,6 +7,7 @@ import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -47,13 +48,16 @@ record Tutorial(Path directory, PageCommands shell) implements AutoCloseable {
         shell.remaining().forEach(shell::follow);
     }
 
-    /** Ends the node that the commands have left in the background, and prints its log. */
+    /** Ends the programs that the commands have left in the background, and prints their logs. */
     @Override
     public void close() throws IOException {
-        Path pid = directory.resolve("node.pid");
-        if (Files.exists(pid)) {
-            ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).ifPresent(ProcessHandle::destroyForcibly);
-            System.out.print(Files.readString(directory.resolve("node.log")));
+        try (DirectoryStream<Path> pids = Files.newDirectoryStream(directory, "*.pid")) {
+            for (Path pid : pids) {
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+                        .ifPresent(ProcessHandle::destroyForcibly);
+                System.out.print(Files.readString(
+                        pid.resolveSibling(pid.getFileName().toString().replace(".pid", ".log"))));
+            }
         }
     }
 }

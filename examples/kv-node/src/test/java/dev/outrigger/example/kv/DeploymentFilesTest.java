@@ -48,6 +48,19 @@ class DeploymentFilesTest {
         assertThat(Integer.parseInt(seconds.group(1))).isGreaterThan(drain + clientsJobsAndWorkers + requestsAndLog);
     }
 
+    /** The kubelet reads 10 KiB of an answer, and the list of 1,024 shards has ten times as much. */
+    @Test
+    void noShippedProbeFetchesTheListOfShards() {
+        Pattern probe =
+                Pattern.compile("(path: \"?|httpchk GET |\"http\": \"http://[^/]+)/(livez|health)(?![/\\w])\\S*");
+        assertThat(ManualTest.files().stream()
+                        .filter(file -> file.toString().matches(".*\\.(md|yaml|json|cfg)"))
+                        .flatMap(file -> probe.matcher(ManualTest.read(file)).results())
+                        .map(found -> found.group()))
+                .isNotEmpty()
+                .allMatch(found -> found.contains("shards=false"));
+    }
+
     @Test
     void theImageStartsAnExistingClassWithOptionsThatExist() throws Exception {
         String dockerfile = Files.readString(FILES.resolve("Dockerfile"));

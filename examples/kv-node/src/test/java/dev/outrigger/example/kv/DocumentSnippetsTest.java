@@ -26,12 +26,16 @@ class DocumentSnippetsTest {
 
     /** These pages need Micrometer, so {@code examples/hosts/registries} and {@code examples/deploy} compile them. */
     private static final List<String> WITH_MICROMETER =
-            List.of("docs/guides/metrics.md", "docs/tutorials/kubernetes.md", "README.md");
+            List.of("docs/guides/metrics.md", "docs/tutorials/kubernetes.md");
 
     @ParameterizedTest
     @MethodSource("pagesWithSourceFiles")
     void theSourceFilesOfAPageCompile(String page, @TempDir Path classes) throws IOException {
-        PageExample.compile(sourceFiles(page), classes).close();
+        List<String> files = new ArrayList<>(sourceFiles(page));
+        if (page.equals("docs/tutorials/load-balancer.md")) { // Its reader begins with the program of the README.
+            files.addAll(sourceFiles("README.md"));
+        }
+        PageExample.compile(files, classes).close();
         assertThat(classes).isNotEmptyDirectory();
     }
 

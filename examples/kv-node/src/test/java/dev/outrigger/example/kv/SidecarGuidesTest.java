@@ -67,6 +67,20 @@ final class SidecarGuidesTest {
 
     @Test
     @Tag("documents")
+    void aSidecarCanServeOnlyTheFourRoutes() throws Exception {
+        try (PageExample page = compile("embed")) {
+            OpsSidecar node = start(page, "FourRoutes.start", 0);
+            for (String path : List.of("/health", "/ready", "/health/quick", "/metrics")) {
+                assertThat(get(node, path)).startsWith("200");
+            }
+            for (String path : List.of("/", "/livez", "/api/v1/status", "/openapi.yaml")) {
+                assertThat(get(node, path)).startsWith("404");
+            }
+        }
+    }
+
+    @Test
+    @Tag("documents")
     void theEmbeddedSidecarIsReadyAfterRecoveryAndStopsTheEngine() throws Exception {
         ReadinessGate recovery = ReadinessGate.closed("recovery", "reading the log");
         Map<String, String> environment = Map.of("OUTRIGGER_PORT", "0", "OUTRIGGER_DRAIN_SECONDS", "0");
