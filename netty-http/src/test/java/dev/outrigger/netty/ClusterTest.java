@@ -387,7 +387,7 @@ final class ClusterTest {
                             + "\"shards\":{\"total\":9,\"open\":\"0-1,7\",\"impaired\":\"7\","
                             + "\"unavailable\":\"\",\"names\":{\"7\":\"orders-3\"}},"
                             + "\"details\":{\"ready\":true,\"takes_traffic\":true,\"leading\":3,\"shards_allow_restart\":false,\"problems\":["
-                            + "{\"reason\":\"shards\",\"message\":\"1 of 3 here degraded\",\"action\":\""
+                            + "{\"reason\":\"shards\",\"message\":\"1 of 3 here degraded. Shard 7 (orders-3) is degraded.\",\"action\":\""
                             + BuiltInReason.SHARDS_DEGRADED.action()
                             + "\",\"link\":\"\",\"since\":\"…\",\"since_exact\":false}],\"led\":\"0-1,7\"}}"));
             HttpResponse<String> first = summary(sidecar);
@@ -455,10 +455,11 @@ final class ClusterTest {
                             + "\"uptime_seconds\":0,\"lifecycle\":\"running\","
                             + "\"cluster\":{\"members\":2,\"self\":\"a:1\",\"not_well\":[],\"missing_shards\":{\"count\":0,\"ids\":[]},"
                             + "\"nodes\":[{\"address\":\"a:1\",\"status\":\"up\",\"answers\":true,\"health\":\"healthy\","
-                            + "\"ready\":true,\"restart_safe\":true,\"leading\":0,\"open\":0,\"impaired\":0},"
+                            + "\"ready\":true,\"restart_safe\":true,\"leading\":0,\"open\":0,\"impaired\":0,\"takes_traffic\":true},"
                             + "{\"address\":\"b:1\",\"status\":\"up\",\"answers\":true,\"health\":\"unknown\","
-                            + "\"ready\":null,\"restart_safe\":null,\"leading\":null,\"open\":null,\"impaired\":null}]},"
-                            + "\"ready\":true,\"may_write\":true,\"renamed\":[],\"problems\":[]}");
+                            + "\"ready\":null,\"restart_safe\":null,\"leading\":null,\"open\":null,\"impaired\":null,\"takes_traffic\":null}]},"
+                            + "\"ready\":true,\"may_write\":true,\"renamed\":[],\"problems\":[],"
+                            + "\"live\":true,\"takes_traffic\":true,\"traffic_reasons\":[]}");
         }
     }
 

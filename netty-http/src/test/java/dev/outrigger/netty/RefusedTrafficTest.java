@@ -88,7 +88,8 @@ class RefusedTrafficTest {
             sidecar.runChecks();
             gate.open();
 
-            assertLogged(WARNING + WHY, WARNING + "gate:repair: at work; " + WHY, WARNING + WHY);
+            assertLogged(
+                    WARNING + WHY, WARNING.replace("WARN", "INFO") + "gate:repair: at work; " + WHY, WARNING + WHY);
         }
     }
 

@@ -44,10 +44,7 @@ public final class LocalShards implements ShardObserver {
             none.beginVisit().complete(0);
             return none;
         }
-        LocalShards shards = new LocalShards(nanoTime, () -> {
-            monitor.requestReport();
-            monitor.requestHeartbeat();
-        });
+        LocalShards shards = new LocalShards(nanoTime, monitor::requestReport);
         monitor.observeShards(shards);
         return shards;
     }

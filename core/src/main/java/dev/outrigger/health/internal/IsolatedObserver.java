@@ -61,11 +61,15 @@ final class IsolatedObserver {
 
     private void fail(Throwable cause) {
         visit = null;
-        if (!logged) {
-            logged = true;
-            LOG.warn(
-                    "The shards could not be recorded for the metrics or for other members. The probes are not affected.",
-                    cause);
+        try {
+            if (!logged) {
+                LOG.warn(
+                        "The shards could not be recorded for the metrics or for other members. The probes are not affected.",
+                        cause);
+                logged = true;
+            }
+        } catch (OutOfMemoryError e) {
+            // The JVM needs memory even to call the log.
         }
     }
 }

@@ -100,6 +100,12 @@ final class ShardPoller implements CallSchedule {
         if (call != null || untilDue() > (signalled ? 0 : CallSchedule.slack(INTERVAL))) {
             return Optional.ofNullable(call).filter(last -> !last.isSubmitted());
         }
+        ShardPollResult previous = latest;
+        TimedCall<ShardPollResult> started = new TimedCall<>(() -> poll(previous, wake), clock, () -> {
+            if (awaited || !unchanged) {
+                wake.run();
+            }
+        });
         // Cleared before the call, so that a change during the call triggers another one.
         signalled = false;
         unchanged = false;
@@ -107,12 +113,6 @@ final class ShardPoller implements CallSchedule {
         calls++;
         failAt = now + timeout;
         startedElapsedAt = clock.elapsedNanos();
-        ShardPollResult previous = latest;
-        TimedCall<ShardPollResult> started = new TimedCall<>(() -> poll(previous, wake), clock, () -> {
-            if (awaited || !unchanged) {
-                wake.run();
-            }
-        });
         call = started;
         return Optional.of(started);
     }

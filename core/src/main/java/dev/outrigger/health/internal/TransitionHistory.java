@@ -99,9 +99,9 @@ final class TransitionHistory {
         if (before.takesTraffic()
                 || (!after.isDraining() && !reasons.isEmpty() && !reasons.equals(knownTrafficReasons(before)))) {
             String why = Explanation.refusesTraffic(after);
-            // A drain is on purpose, and a node that joins its cluster has never had traffic.
-            boolean expected = after.isDraining()
-                    || (!before.takesTraffic() && reasons.equals(List.of(Explanation.MEMBER_NOT_UP)));
+            // A drain is on purpose. A node that is not ready and had no traffic either may still be starting, and its
+            // faults have warnings of their own.
+            boolean expected = after.isDraining() || (!before.takesTraffic() && !after.isReady());
             found.add(change(after, expected ? Level.INFO : Level.WARN, TRAFFIC, from, REFUSED, why, why));
         }
     }
@@ -119,7 +119,7 @@ final class TransitionHistory {
         }
         List<String> reasons = new ArrayList<>(report.trafficReasons());
         for (CheckReport check : report.checks()) {
-            if (check.status() == CheckStatus.UNKNOWN) {
+            if (check.last().isEmpty()) {
                 reasons.remove("check:" + check.name());
             }
         }

@@ -7,6 +7,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.log.LogCapture;
+import dev.outrigger.shard.ShardRule;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,23 @@ class TransitionLogTest {
     private List<String> lines(ManualMonitor monitor) {
         monitor.executor.runAll();
         return events.messages();
+    }
+
+    @Test
+    void aGateThatOpensBeforeTheNextPollCausesNoWarning() {
+        ReadinessGate recovery = ReadinessGate.closed("recovery", "reading");
+        shards.setStates();
+        ManualMonitor monitor = new ManualMonitor(
+                HealthMonitor.builder().gate(recovery).shards(shards).shardRule(ShardRule.oneAvailable()));
+        monitor.runDueChecks();
+
+        shards.setStates(FakeShardProvider.shard(0, ShardStatus.HEALTHY));
+        recovery.open();
+        monitor.advanceAndRun(Duration.ofSeconds(1));
+
+        assertThat(lines(monitor))
+                .allMatch(line -> line.startsWith("INFO"))
+                .endsWith("INFO this node: the node takes traffic");
     }
 
     @Test
@@ -91,7 +109,7 @@ class TransitionLogTest {
         assertThat(lines(monitor))
                 .endsWith(
                         "WARN node-1: the node is degraded and not ready: check:disk: read-only",
-                        "WARN node-1: the node refuses traffic at /health/quick: check:disk: read-only");
+                        "INFO node-1: the node refuses traffic at /health/quick: check:disk: read-only");
     }
 
     @Test
@@ -237,6 +255,6 @@ class TransitionLogTest {
                                 "WARN node-1: the node refuses traffic at /health/quick: gate:restoring: table orders",
                         "WARN node-1: the node is degraded and not ready: shards: 1 of 1 here unavailable. Shard 0 is unavailable. "
                                         + BuiltInReason.SHARDS_UNAVAILABLE.action(),
-                                "WARN node-1: the node refuses traffic at /health/quick: gate:restoring: table orders; quick_shard: shard 0 is unavailable, and it decides /health/quick");
+                                "INFO node-1: the node refuses traffic at /health/quick: gate:restoring: table orders; quick_shard: shard 0 is unavailable, and it decides /health/quick");
     }
 }

@@ -16,7 +16,8 @@ export function probes({ status, health, ready, takesTraffic }) {
             probe('/health', status?.live ?? health?.ok, 'live', 'not live'),
             probe('/ready', status?.ready ?? ready?.ok, 'ready', 'not ready'),
             probe('/health/quick', status?.takes_traffic ?? takesTraffic, 'takes traffic', 'refuses traffic')),
-        why && h('p', { class: 'soft' }, `Why it refuses traffic: ${why}`));
+        why && h('p', { class: 'soft' }, `Why it refuses traffic: ${why}`),
+        !status && takesTraffic === false && h('p', { class: 'soft' }, 'Sign in to see why it refuses traffic.'));
 }
 
 /** @type {(path: string, passes: boolean | undefined, good: string, bad: string) => Element | false} */

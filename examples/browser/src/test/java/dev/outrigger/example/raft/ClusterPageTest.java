@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("latency")
 class ClusterPageTest {
 
-    private static final String README_IMAGE = "readme.image";
+    private static final String MANUAL_IMAGE = "manual.image";
     private static final int MAX_IMAGE_BYTES = 100_000;
 
     /** The data directory of n3, on a small disk of its own. */
@@ -138,7 +138,7 @@ class ClusterPageTest {
                 "Start the member",
                 "Safe to restart? No Keep n1, n2 running");
         assertThat(browser.text("#problems .since")).startsWith("since ");
-        updateReadme();
+        updateManual();
         cluster.start("n3");
     }
 
@@ -171,12 +171,12 @@ class ClusterPageTest {
         browser.lookAt("cluster-shards");
     }
 
-    /** Writes the image of the README if the property {@code readme.image} names its file. */
-    private void updateReadme() throws IOException {
-        String file = System.getProperty(README_IMAGE, "");
+    /** Writes the image of the manual if the property {@code manual.image} names its file. */
+    private void updateManual() throws IOException {
+        String file = System.getProperty(MANUAL_IMAGE, "");
         if (!file.isEmpty()) {
-            browser.use(new Screen(1_000, 652, false));
-            byte[] image = browser.screenshot("readme");
+            browser.use(new Screen(1_000, 712, false));
+            byte[] image = browser.screenshot("manual");
             assertThat(image).hasSizeLessThan(MAX_IMAGE_BYTES);
             Files.write(Path.of(file), image);
         }
