@@ -36,14 +36,11 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         root.flag("lowercaseOutputLabelNames").ifPresent(rules::lowercaseOutputLabelNames);
         root.flag("inferCounterTypeFromName").ifPresent(rules::inferCounterTypeFromName);
         root.flag("autoExcludeObjectNameAttributes").ifPresent(rules::autoExcludeObjectNameAttributes);
-        selectMBeans(root, rules);
+        boolean excludeJvmMetrics = root.flag("excludeJvmMetrics").orElse(false);
+        selectMBeans(root, excludeJvmMetrics, rules);
         readAttributes(root, "includeObjectNameAttributes", rules::includeObjectNameAttributes);
         readAttributes(root, "excludeObjectNameAttributes", rules::excludeObjectNameAttributes);
         root.mappings("metricCustomizers").forEach(customizer -> addCustomizer(customizer, rules));
-        boolean excludeJvmMetrics = root.flag("excludeJvmMetrics").orElse(false);
-        if (excludeJvmMetrics) {
-            JDK_MBEANS.forEach(rules::excludeObjectNames);
-        }
         List<YamlMapping> listed = root.mappings("rules");
         listed.forEach(rule -> rules.rule(rule(rule)));
         if (!root.hasValue("rules")) {
@@ -92,10 +89,14 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         }
     }
 
-    private static void selectMBeans(YamlMapping root, JmxRules.Builder rules) {
+    private static void selectMBeans(YamlMapping root, boolean excludeJvmMetrics, JmxRules.Builder rules) {
         String included = newOrOld(root, "includeObjectNames", "whitelistObjectNames");
         if (root.texts(included, rules::includeObjectNames).isEmpty() && root.hasValue(included)) {
             rules.excludeObjectNames("*:*");
+        }
+        // As in the exporter, each MBean that a file includes is served, even by the pattern *:*.
+        if (excludeJvmMetrics && !root.hasValue(included)) {
+            JDK_MBEANS.forEach(rules::excludeObjectNames);
         }
         root.texts(newOrOld(root, "excludeObjectNames", "blacklistObjectNames"), rules::excludeObjectNames);
     }

@@ -50,6 +50,9 @@ class ExporterFileTest {
             excludeObjectNameAttributes: {'t:type=A': [Count]}            | java_nio_B_Count
             includeObjectNameAttributes: {'t:type=A': [Count]}            | t_A_Count
             autoExcludeObjectNameAttributes: false;excludeJvmMetrics: on  | t_A_Count
+            excludeJvmMetrics: on;includeObjectNames: ['java.nio:type=B'] | java_nio_B_Count
+            excludeJvmMetrics: on;whitelistObjectNames: ['*:*']           | java_nio_B_Count t_A_Count
+            excludeJvmMetrics: on;includeObjectNames: ['*:*'];excludeObjectNames: ['java.nio:*'] | t_A_Count
             lowercaseOutputName: Yes                                      | java_nio_b_count t_a_count
             lowercaseOutputName: "true"                                   | java_nio_b_count t_a_count
             {"lowercaseOutputName":true,"rules":[{"pattern":"^t<"}]}      | t_a_count
