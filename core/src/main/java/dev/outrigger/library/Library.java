@@ -70,7 +70,7 @@ public record Library(String name, Optional<String> found, String needed) {
             return mavenVersion(jar, artifact);
         } catch (ClassNotFoundException e) {
             return Optional.of(MISSING);
-        } catch (IOException e) {
+        } catch (IOException | SecurityException e) {
             return Optional.empty();
         }
     }

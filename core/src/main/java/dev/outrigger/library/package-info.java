@@ -1,4 +1,4 @@
-/** The libraries that a host brings, and the lowest versions of them that work. */
+/** What the host provides: its libraries, with the lowest versions that work, and its permissions. */
 @NullMarked
 package dev.outrigger.library;
 

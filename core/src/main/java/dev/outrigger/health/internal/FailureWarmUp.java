@@ -4,6 +4,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.Lifecycle;
+import dev.outrigger.library.Permitted;
 import dev.outrigger.shard.ShardCounts;
 import dev.outrigger.shard.ShardStatus;
 import java.net.URI;
@@ -29,6 +30,7 @@ public final class FailureWarmUp {
 
     /** Returns a report in which everything has failed, for the caller to encode and discard. Nothing is logged. */
     public static HealthReport run() {
+        initialize(List.of(Permitted.class));
         describeChanges(CheckOptions.readiness());
         return describeChanges(CheckOptions.liveness());
     }

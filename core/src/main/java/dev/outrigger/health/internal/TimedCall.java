@@ -1,5 +1,6 @@
 package dev.outrigger.health.internal;
 
+import dev.outrigger.library.Permitted;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -111,7 +112,7 @@ final class TimedCall<T> implements Runnable {
         if (thread == null) {
             return List.of();
         }
-        return Arrays.stream(thread.getStackTrace())
+        return Arrays.stream(Permitted.stackOf(thread))
                 .limit(MAX_STACK_DEPTH)
                 .map(StackTraceElement::toString)
                 .toList();

@@ -6,6 +6,7 @@ import dev.outrigger.netty.SidecarStartException;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
+import java.lang.reflect.AccessibleObject;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -57,8 +58,22 @@ final class Agent {
         new Agent(AgentSettings.read(arguments, System.getenv()), arguments.areOfExporter()).start();
     }
 
+    /** Sets up a part that the agent can do without. If a security manager refuses it, logs the loss and the missing permission. */
+    static void ifPermitted(Runnable part, String loss) {
+        try {
+            part.run();
+        } catch (SecurityException e) {
+            LOG.warn(
+                    "{}, because the security manager refuses the agent: {}. Grant that permission to the agent's jar.",
+                    loss,
+                    e.getMessage());
+        }
+    }
+
     /** The build renames these properties together with Netty, so they do not reach the Netty of the host. */
     private static void configureNetty() {
+        // Throws if a security manager forbids reflection. Netty would fail later, with an error that hides this cause.
+        AccessibleObject.setAccessible(new AccessibleObject[0], true);
         // From version 24 on, the JVM warns of native code and of sun.misc.Unsafe.
         System.setProperty("io.netty.transport.noNative", "true");
         if (Runtime.version().feature() >= 24) {
@@ -85,7 +100,8 @@ final class Agent {
         daemon("outrigger-agent-start", () -> startWhenFree(builder, address, System::nanoTime))
                 .start();
         // No close(): the hooks of the host run at the same time, and it must be seen as live until they end.
-        Runtime.getRuntime().addShutdownHook(daemon("outrigger-agent-drain", () -> sidecar.thenAccept(Agent::drain)));
+        Thread hook = daemon("outrigger-agent-drain", () -> sidecar.thenAccept(Agent::drain));
+        ifPermitted(() -> Runtime.getRuntime().addShutdownHook(hook), "The node will stay ready while it shuts down");
         if (settings.value(Setting.DRAIN_SECONDS).isPresent()) {
             LOG.warn("drain-seconds has no effect, since the agent never delays the end of the process. Remove it.");
         }

@@ -6,7 +6,6 @@ import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 
 /** Makes a sidecar of the agent's settings. */
 final class ConfiguredSidecar {
@@ -82,15 +82,18 @@ final class ConfiguredSidecar {
 
     /** Asks Linux first: Java also looks the name up, which can delay the start by many seconds. */
     private static String hostName() {
-        try {
-            Path file = Path.of("/proc/sys/kernel/hostname");
-            String name = Files.isReadable(file)
-                    ? String.join("", Files.readAllLines(file))
-                    : InetAddress.getLocalHost().getHostName();
-            return name.isEmpty() ? "localhost" : name;
-        } catch (IOException e) {
-            return "localhost";
+        List<Callable<String>> sources = List.of(
+                () -> String.join("", Files.readAllLines(Path.of("/proc/sys/kernel/hostname"))),
+                () -> InetAddress.getLocalHost().getHostName());
+        for (Callable<String> source : sources) {
+            try {
+                String name = source.call();
+                return name.isEmpty() ? "localhost" : name;
+            } catch (Exception e) {
+                // This system lacks the source, or a security manager refuses it.
+            }
         }
+        return "localhost";
     }
 
     private static JmxSource mbeans(Settings settings) {

@@ -65,15 +65,13 @@ final class JvmSeries {
         JvmMemoryMetrics.builder().register(adapting);
         JvmRuntimeInfoMetric.builder().register(adapting);
         JvmThreadsMetrics.builder().register(adapting);
-        ProcessMetrics.builder().register(adapting);
+        Agent.ifPermitted(() -> ProcessMetrics.builder().register(adapting), "The series process_* are missing");
         if (ModuleLayer.boot().findModule("jdk.management").isPresent()) {
             served.register(PoolAllocations.listening());
         }
         if (!namesOf020) {
             JvmCompilationMetrics.builder().register(adapting);
-            if (tracksNativeMemory()) {
-                served.register(new NativeMemory());
-            }
+            Agent.ifPermitted(() -> addNativeMemoryIfTracked(served), "The series jvm_native_memory_* are missing");
         }
         return MetricsSource.named("jvm", PrometheusSource.of(served));
     }
@@ -91,9 +89,11 @@ final class JvmSeries {
     }
 
     /** Spares all other JVMs the call of an operation, which a product may refuse and record. */
-    private static boolean tracksNativeMemory() {
-        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .anyMatch(option -> option.matches("(-XX:)?NativeMemoryTracking=(summary|detail)"));
+    private static void addNativeMemoryIfTracked(PrometheusRegistry served) {
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.matches("(-XX:)?NativeMemoryTracking=(summary|detail)"))) {
+            served.register(new NativeMemory());
+        }
     }
 
     /** Repeats the result of a search until the next one is due. */

@@ -25,8 +25,9 @@ public final class Launcher {
     public static void premain(@Nullable String options) {
         Arguments arguments = new Arguments(options == null ? "" : options);
         try {
-            String mainClass = MainClassFilter.mainClass(System.getProperties());
             MainClassFilter filter = new MainClassFilter(arguments, System.getenv());
+            // Only if it matters, since a security manager may forbid reading the jar that names it.
+            String mainClass = filter.accepts("") ? "" : MainClassFilter.mainClass(System.getProperties());
             if (filter.accepts(mainClass)) {
                 requireNewJava();
                 Agent.start(arguments);

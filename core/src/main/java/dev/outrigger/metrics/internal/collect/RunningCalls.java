@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal.collect;
 
+import dev.outrigger.library.Permitted;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -90,7 +91,7 @@ final class RunningCalls {
                 timeout = new TimeoutException(
                         "The host gave no answer within the timeout of a scrape, and is not asked again until this call"
                                 + " returns. The stack shows what it waits for. If it is only slow, raise scrape_timeout.");
-                timeout.setStackTrace(thread.getStackTrace());
+                timeout.setStackTrace(Permitted.stackOf(thread));
             }
             return timeout;
         }

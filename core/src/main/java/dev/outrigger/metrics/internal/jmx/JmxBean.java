@@ -181,7 +181,7 @@ public final class JmxBean {
     private void refresh(MBeanServer server) throws JMException {
         MBeanInfo info = server.getMBeanInfo(name);
         kind = new Kind(kind.domain, kind.type, info.getClassName());
-        ClassLoader loader = server.getClassLoaderFor(name);
+        ClassLoader loader = classLoader(server);
         Set<String> numeric = new LinkedHashSet<>();
         for (MBeanAttributeInfo attribute : info.getAttributes()) {
             if (attribute != null && isWanted(attribute) && JmxValues.mayHoldNumbers(attribute.getType(), loader)) {
@@ -193,6 +193,17 @@ public final class JmxBean {
         wanted = selection.excludesAttributesOf(name) ? numeric : Set.of();
         boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
         scrapesLeft.set((fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1);
+    }
+
+    /** The loader only spares reads of attributes without numbers. Any loader knows the most common such types, those of the JDK. */
+    private @Nullable ClassLoader classLoader(MBeanServer server) throws InstanceNotFoundException {
+        try {
+            ClassLoader loader = server.getClassLoaderFor(name);
+            // To look a class up without a loader takes a permission too.
+            return loader == null ? JmxBean.class.getClassLoader() : loader;
+        } catch (SecurityException e) {
+            return JmxBean.class.getClassLoader();
+        }
     }
 
     /** The ids of threads measure nothing. Nor do the lists of the flight recorder, and to read them starts it. */

@@ -69,7 +69,7 @@ final class JmxValues {
             Class<?> declared = Class.forName(element, false, loader);
             return WITH_NUMBERS.stream()
                     .anyMatch(each -> each.isAssignableFrom(declared) || declared.isAssignableFrom(each));
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | SecurityException | LinkageError e) {
             return true; // Only the value can tell.
         }
     }

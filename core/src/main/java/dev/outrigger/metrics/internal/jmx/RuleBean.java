@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal.jmx;
 
+import dev.outrigger.library.Permitted;
 import dev.outrigger.metrics.internal.jmx.RuleAttributes.Slot;
 import dev.outrigger.metrics.internal.jmx.RuleAttributes.Use;
 import dev.outrigger.metrics.internal.jmx.RuleAttributes.Value;
@@ -193,7 +194,9 @@ final class RuleBean {
             for (Value value : values) {
                 if (recorder.before == null && value.value() != null) {
                     // A value of the host's own class can hang, and the other MBeans must not wait for that.
-                    planning = value.value().getClass().getClassLoader() == null;
+                    Class<?> type = value.value().getClass();
+                    planning =
+                            Permitted.get(() -> type.getClassLoader() == null).orElse(false);
                 }
                 recorder.attribute = value.slot();
                 recorder.walk(value.slot().node, value.value());
