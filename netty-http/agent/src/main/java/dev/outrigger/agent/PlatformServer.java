@@ -100,18 +100,20 @@ final class PlatformServer extends ReadOnlyServer {
         return names;
     }
 
-    /** Changes when MBeans come or go. An MBean that two servers have counts twice. */
+    /** Changes when MBeans come or go. Those of the JVM count once, so that a source that knows as many MBeans need not query them. */
     @Override
     public Integer getMBeanCount() {
-        int count = JvmServer.INSTANCE.getMBeanCount();
+        Set<ObjectName> onlyOfJvm = JvmServer.INSTANCE.queryNames(null, null);
+        int count = 0;
         for (MBeanServer server : findHostServers()) {
             try {
                 count += server.getMBeanCount();
+                onlyOfJvm.removeIf(server::isRegistered);
             } catch (SecurityException e) {
                 // The count only spares queries. If the host refuses those too, they log it.
             }
         }
-        return count;
+        return count + onlyOfJvm.size();
     }
 
     /**

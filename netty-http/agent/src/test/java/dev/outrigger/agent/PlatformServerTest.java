@@ -97,6 +97,7 @@ class PlatformServerTest {
         servers.add(platform);
 
         assertThat(names(view, "j*:*")).isEqualTo(names(platform, "j*:*"));
+        assertThat(view.getMBeanCount()).isEqualTo(platform.getMBeanCount());
         assertThat(JmxCheck.of(strictView, "jdk.management.jfr:type=FlightRecorder")
                         .check())
                 .isEqualTo(HealthResult.healthy());

@@ -2,8 +2,8 @@ package dev.outrigger.metrics.internal.collect;
 
 import dev.outrigger.library.Permitted;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +17,8 @@ final class RunningCalls {
     static final int MAX_OF_SOURCE = 100;
     static final int MAX_OF_KIND = 8;
 
-    private final Map<Object, Running> byKey = new HashMap<>();
-    private final Map<Object, Integer> byKind = new HashMap<>();
+    /** Mostly empty when a call starts. A map would hash the key and the kind of each of thousands of MBeans. */
+    private final List<Running> calls = new ArrayList<>();
 
     /** How long the latest call took that was thought to hang, but returned in time. */
     long slowAnswerNanos;
@@ -26,33 +26,37 @@ final class RunningCalls {
     /** Records that the current thread makes a call. */
     Running add(HostCall<?> call, Object key, Object kind, long nowNanos) {
         Running running = new Running(call, key, kind, nowNanos);
-        byKey.put(key, running);
-        byKind.merge(kind, 1, Integer::sum);
+        calls.add(running);
         return running;
     }
 
     void remove(Running running) {
-        byKey.remove(running.key);
-        byKind.computeIfPresent(running.kind, (kind, count) -> count == 1 ? null : count - 1);
+        calls.remove(running);
     }
 
     @Nullable
     Running get(Object key) {
-        return byKey.get(key);
+        for (Running each : calls) {
+            if (each.key.equals(key)) {
+                return each;
+            }
+        }
+        return null;
     }
 
     /** Returns whether no call says that it is merely late. */
     boolean allHang(long nowNanos) {
-        return byKey.values().stream()
+        return calls.stream()
                 .allMatch(each -> each.call.ifLate(each.age(nowNanos)).isEmpty());
     }
 
     boolean isFull() {
-        return byKey.size() >= MAX_OF_SOURCE;
+        return calls.size() >= MAX_OF_SOURCE;
     }
 
     boolean isFull(Object kind, int max) {
-        return byKind.getOrDefault(kind, 0) >= max;
+        return calls.size() >= max
+                && calls.stream().filter(each -> each.kind.equals(kind)).count() >= max;
     }
 
     /** A call that has not returned. */

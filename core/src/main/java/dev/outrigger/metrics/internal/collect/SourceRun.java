@@ -175,6 +175,9 @@ final class SourceRun<T> {
     }
 
     private List<CallNode<T>> enqueue(List<? extends HostCall<T>> next, @Nullable CallNode<T> replaces) {
+        if (next.isEmpty()) {
+            return List.of();
+        }
         List<CallNode<T>> nodes = new ArrayList<>(next.size());
         for (HostCall<T> call : next) {
             nodes.add(new CallNode<>(call, replaces));
@@ -251,7 +254,7 @@ final class SourceRun<T> {
                 return;
             }
             running.remove(ended);
-            Deque<CallNode<T>> waiting = deferred.remove(ended.kind);
+            Deque<CallNode<T>> waiting = deferred.isEmpty() ? null : deferred.remove(ended.kind);
             if (waiting != null) {
                 queue.addAll(waiting);
             }
@@ -291,7 +294,9 @@ final class SourceRun<T> {
                 lost.add(() -> new FailedFamily(node.call.name(), cause.get()));
             }
         }
-        node.next.forEach(next -> gather(next, allHang, values, lost));
+        if (!node.next.isEmpty()) {
+            node.next.forEach(next -> gather(next, allHang, values, lost));
+        }
     }
 
     private boolean waitsForOthers(CallNode<T> node) {

@@ -25,12 +25,21 @@ final class NameQuery {
         int count = server.getMBeanCount();
         // An MBean that is not known can have made way for a new one. If all are known, that cannot happen unnoticed.
         boolean recent = count == known.size() || scrapesLeft-- > 0;
-        if (count == mbeanCount && recent && known.stream().allMatch(server::isRegistered)) {
+        if (count == mbeanCount && recent && areRegistered(server, known)) {
             return Optional.empty();
         }
         Set<ObjectName> names = query.apply(server); // First: if it throws, the next scrape must ask again.
         mbeanCount = count;
         scrapesLeft = SCRAPES_UNTIL_QUERY - 1;
         return names.equals(known) ? Optional.empty() : Optional.of(names);
+    }
+
+    private static boolean areRegistered(MBeanServer server, Set<ObjectName> names) {
+        for (ObjectName name : names) {
+            if (!server.isRegistered(name)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -202,7 +202,9 @@ final class RuleBean {
                 recorder.walk(value.slot().node, value.value());
             }
             recorder.attribute = null;
-            extras.forEach(extra -> recorder.walk(extra.node, extra.value));
+            for (Extra extra : extras) {
+                recorder.walk(extra.node, extra.value);
+            }
         } catch (InstanceNotFoundException e) {
             recorder.varies = true; // It was unregistered a moment ago.
         } catch (Throwable e) { // An MBean is anybody's code, and any error of it is to cost its own series only.

@@ -112,8 +112,10 @@ final class RuleFamilies {
             if (reading != null) {
                 System.arraycopy(reading.numbers, 0, numbers, offsets[i], offsets[i + 1] - offsets[i]);
                 read.set(offsets[i], offsets[i + 1]);
-                reading.losses.forEach(losses);
-                reading.faults.forEach(collected::add);
+                if (!reading.losses.isEmpty() || !reading.faults.isEmpty()) {
+                    reading.losses.forEach(losses);
+                    collected.addAll(reading.faults);
+                }
             }
         }
         Iterator<int[]> indexes = grouping.indexes.iterator();

@@ -176,10 +176,11 @@ final class RuleScrapes {
             List<ObjectName> included = rules.selection().included();
             if (included.isEmpty()) {
                 names.addAll(selection.beans(server));
+            } else {
+                // Users include MBeans because a query of all takes many seconds in servers such as WildFly.
+                included.forEach(pattern -> names.addAll(server.queryNames(pattern, null)));
+                names.removeIf(name -> !selection.reads(name));
             }
-            // Users include MBeans because a query of all takes many seconds in servers such as WildFly.
-            included.forEach(pattern -> names.addAll(server.queryNames(pattern, null)));
-            names.removeIf(name -> !selection.reads(name));
             rules.selection().excluded().forEach(pattern -> names.removeIf(pattern::apply));
         }
         return names;
