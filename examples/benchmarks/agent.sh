@@ -1,17 +1,20 @@
 #!/usr/bin/env bash
 # Compares the agent with jmx_exporter in a Kafka broker with 1,000 partitions: CPU for a scrape, idle CPU, time added to the start, and RSS.
+# The part "floor" compares a scrape with only reading the same attributes.
 # README.md describes the method. Needs Linux, JDK 17, Maven and curl.
 #
 # Exits with status 1 if a goal is missed. AGENT names another jar of the agent, such as that of an earlier release.
+# BUILD=no uses the jars of the previous run.
 #
-#   PARTS="scrapes idle starts" WARM_UPS=30 SCRAPES=30 IDLE_SECONDS=180 STARTS=5 examples/benchmarks/agent.sh
+#   PARTS="floor scrapes idle starts" ROUNDS=3 WARM_UPS=20 SCRAPES=30 IDLE_SECONDS=180 STARTS=5 examples/benchmarks/agent.sh
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export LC_ALL=C.UTF-8
 
-parts=${PARTS:-scrapes idle starts}
+parts=${PARTS:-floor scrapes idle starts}
+rounds=${ROUNDS:-3}
 starts=${STARTS:-5}
-warm_ups=${WARM_UPS:-30}
+warm_ups=${WARM_UPS:-20}
 scrapes=${SCRAPES:-30}
 idle_seconds=${IDLE_SECONDS:-180}
 partitions=1000
@@ -55,6 +58,7 @@ logged_at() { awk -v text="$1" '/^[0-9]+ / && index($0, text) { print $1; exit }
 start() {
     local option=() end=$((SECONDS + 120))
     case $1 in
+        floor) option=("-javaagent:$work/floor.jar=$metrics_port:$work/patterns" -Dsun.net.httpserver.nodelay=true) ;;
         preset) option=("-javaagent:$agent=preset=kafka,port=$metrics_port") ;;
         agent*) option=("-javaagent:$agent=127.0.0.1:$metrics_port:$work/rules${1#agent}.yml") ;;
         exporter*) option=("-javaagent:$exporter=127.0.0.1:$metrics_port:$work/rules${1#exporter}.yml") ;;
@@ -116,7 +120,7 @@ measure_start() {
 }
 
 measure_scrapes() {
-    local cpu time first idle
+    local cpu time first idle size
     start "$1"
     produce
     first=$(now_ms)
@@ -131,8 +135,10 @@ measure_scrapes() {
     idle=$(cpu_ms)
     sleep $pause_seconds
     idle=$((($(cpu_ms) - idle) / pause_seconds))
-    echo $(((cpu - idle * time / 1000) / scrapes)) >"$work/$1.cpu"
-    echo "  $1: $(grep -c '^kafka_' "$work/metrics") series of Kafka, CPU $(<"$work/$1.cpu") ms and time $((time / scrapes)) ms for each scrape," \
+    cpu=$(((cpu - idle * time / 1000) / scrapes))
+    echo $cpu >>"$work/$1.cpu"
+    if [[ $1 == floor ]]; then size="$(<"$work/metrics") attributes"; else size="$(grep -c '^kafka_' "$work/metrics") series"; fi
+    echo "  $1: $size of Kafka, CPU $cpu ms and time $((time / scrapes)) ms for each scrape," \
         "$first ms for the first, RSS $(rss_mib) MiB"
     stop
 }
@@ -140,12 +146,26 @@ measure_scrapes() {
 # judge WHAT EXPRESSION GOAL: prints the value of an expression, and checks it.
 judge() { awk "BEGIN { printf \"%s: %.2f (expected: %s)\n\", \"$1\", $2, \"$3\"; exit !($2 $3) }" || code=1; }
 
+part_floor() {
+    local round
+    javac -d "$work/floor" examples/benchmarks/src/main/java/dev/outrigger/example/bench/metrics/AttributeReader.java
+    echo 'Premain-Class: dev.outrigger.example.bench.metrics.AttributeReader' >"$work/manifest"
+    jar --create --file "$work/floor.jar" --manifest "$work/manifest" -C "$work/floor" .
+    sed -n "s/^ *- pattern: '\(.*\)'$/\1/p" "$work/rules.yml" >"$work/patterns"
+    echo "$rounds rounds of $scrapes scrapes after $warm_ups"
+    for ((round = 0; round < rounds; round++)); do
+        measure_scrapes floor
+        measure_scrapes agent
+    done
+    judge "CPU for a scrape, against only reading the same attributes" "$(median agent.cpu) / $(median floor.cpu)" '<= 1.3'
+}
+
 part_scrapes() {
     local variant
     echo "$scrapes scrapes after $warm_ups"
     for variant in agent exporter agent-cached exporter-cached preset; do measure_scrapes $variant; done
-    judge "CPU for a scrape, against jmx_exporter without its cache" "$(<"$work/agent.cpu") / $(<"$work/exporter.cpu")" '<= 0.1'
-    judge "CPU for a scrape, against jmx_exporter with its cache" "$(<"$work/agent-cached.cpu") / $(<"$work/exporter-cached.cpu")" '<= 0.2'
+    judge "CPU for a scrape, against jmx_exporter without its cache" "$(median agent.cpu) / $(median exporter.cpu)" '<= 0.1'
+    judge "CPU for a scrape, against jmx_exporter with its cache" "$(median agent-cached.cpu) / $(median exporter-cached.cpu)" '<= 0.2'
 }
 
 part_idle() {
@@ -172,7 +192,7 @@ part_starts() {
     judge "seconds that the preset adds to the start" "($(median preset.started) - $(median plain.started)) / 1000" '<= 0.5'
 }
 
-mvn -q -DskipTests -Phosts -pl netty-http/agent,examples/hosts/agent-kafka -am package
+if [[ ${BUILD:-yes} != no ]]; then mvn -q -DskipTests -Phosts -pl netty-http/agent,examples/hosts/agent-kafka -am package; fi
 class_path=$(<examples/hosts/agent-kafka/target/class-path.txt)
 agent=${AGENT:-netty-http/agent/target/outrigger-agent.jar}
 exporter=examples/hosts/agent-check/target/jmx_prometheus_javaagent.jar
@@ -186,10 +206,11 @@ stop
 
 for part in $parts; do
     case $part in
+        floor) part_floor ;;
         scrapes) part_scrapes ;;
         idle) part_idle ;;
         starts) part_starts ;;
-        *) echo "part: '$part' (expected: scrapes, idle or starts)" >&2 && exit 2 ;;
+        *) echo "part: '$part' (expected: floor, scrapes, idle or starts)" >&2 && exit 2 ;;
     esac
 done
 exit $code
