@@ -20,14 +20,17 @@ public final class Releases {
     /** The releases that lack the lists and samples that 0.5.0 has added. */
     public static final Set<String> BEFORE_0_5 = Set.of("136167b", "07925c29", "114be704", "4c2ef30a", "959f1246");
 
+    /** Further builds of a release, which have only samples that were made outside this project's tests. */
+    private static final Set<String> PARTIAL = Set.of("2eafda76");
+
     private Releases() {}
 
-    /** Returns the names of all releases but the earlier ones. */
+    /** Returns the names of all releases but the earlier ones. Each has all lists and samples of its version. */
     public static List<String> after(Set<String> earlier) throws IOException {
         try (Stream<Path> releases = Files.list(DIRECTORY)) {
             return releases.filter(Files::isDirectory)
                     .map(release -> release.getFileName().toString())
-                    .filter(release -> !earlier.contains(release))
+                    .filter(release -> !earlier.contains(release) && !PARTIAL.contains(release))
                     .sorted()
                     .toList();
         }
