@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.RestoreWarning;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.host.UnixFile;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
@@ -25,6 +26,11 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
 
     /** The name of the directory of the library within the data directory. */
     static final String OWN = ".outrigger";
+
+    /** Without inodes, a snapshot cannot tell a link from a copy, nor which files the engine still changes. */
+    private static final RestoreObstacle NOT_UNIX = new RestoreObstacle(
+            "Tables in directories can be neither backed up nor restored on Windows, since that needs the inodes and file modes of Unix",
+            "Run the node on Linux. To get the files of a backup here, use extract of the backup tool");
 
     final DirectoryTablesBuilder settings;
 
@@ -69,13 +75,35 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     /** Returns the obstacles that show without closing a table. */
     abstract List<RestoreObstacle> obstaclesOnDisk() throws IOException;
 
+    /** Says what keeps a restore from one table, on a system that supports restores. */
+    abstract Optional<String> whyNotReplaceable(TableName table) throws IOException;
+
+    /** Tells whether this system allows snapshots and restores. The host can run on any other too. */
+    final boolean isSupportedSystem() {
+        return UnixFile.isSupported(own);
+    }
+
+    final void requireSupportedSystem() throws TableException {
+        if (!isSupportedSystem()) {
+            throw new TableException(NOT_UNIX.describe());
+        }
+    }
+
     /** Returns a directory that exists on the file system of the tables. */
     final Path volume() {
         return own.resolveSibling("");
     }
 
     @Override
+    public final Optional<String> whyNotRestorable(TableName table) throws IOException {
+        return isSupportedSystem() ? whyNotReplaceable(table) : Optional.of(NOT_UNIX.describe());
+    }
+
+    @Override
     public final List<RestoreObstacle> obstacles() throws IOException {
+        if (!isSupportedSystem()) {
+            return List.of(NOT_UNIX);
+        }
         return Stream.concat(obstaclesOnDisk().stream(), unclosed.obstacles().stream())
                 .toList();
     }

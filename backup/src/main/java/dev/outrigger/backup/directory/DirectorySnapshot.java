@@ -47,9 +47,6 @@ record DirectorySnapshot(
     /** Counts copies, and the files that the host has deleted or replaced since. Other snapshots may have the latter too. */
     @Override
     public OptionalLong exclusiveBytes() throws IOException {
-        if (!links.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            return OptionalLong.empty(); // Files have no identity there.
-        }
         Set<Object> live = new HashSet<>();
         forEachFile(table.directory, (path, file) -> live.add(file.fileKey()));
         AtomicLong bytes = new AtomicLong();

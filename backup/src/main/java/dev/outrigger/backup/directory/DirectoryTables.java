@@ -75,6 +75,8 @@ import java.util.concurrent.locks.Lock;
  * and close both when the node stops. A wrapper must call this object on the thread that calls the wrapper, so that the
  * node knows which job pauses the host.
  *
+ * <p>On Windows the host can open this class and run, but each backup and each restore fails with that reason.
+ *
  * <p>This class is for single nodes, and each table has one shard. Safe for use by many threads. The host must not call
  * it while it holds a {@linkplain DirectoryTablesBuilder#writeLock lock}.
  */
@@ -260,6 +262,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public Optional<TableSnapshot> snapshot(TableName table) throws Exception {
+        data.requireSupportedSystem();
         if (!hasData(table)) {
             return Optional.empty();
         }
@@ -288,7 +291,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      */
     @Override
     public Map<TableName, TableSnapshot> snapshots(List<TableName> tables) throws Exception {
-        if (settings.checkpoint.isPresent()) {
+        if (settings.checkpoint.isPresent() || !data.isSupportedSystem()) {
             return Map.of();
         }
         Map<Lock, List<LiveTable>> groups = new LinkedHashMap<>();
@@ -366,6 +369,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public Path stage(RestoreId restore, TableName table, int shard) throws IOException {
+        data.requireSupportedSystem();
         Path replaced = data.directory(table);
         // Needed to remove the staged files. When they have filled the disk, no directory can be created.
         createTemporary();

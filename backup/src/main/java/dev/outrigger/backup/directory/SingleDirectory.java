@@ -222,7 +222,7 @@ final class SingleDirectory extends DataDirectory {
 
     /** Other tables are refused and not skipped: in a backup that has them, {@code data} is only a part of the engine. */
     @Override
-    public Optional<String> whyNotRestorable(TableName table) throws IOException {
+    Optional<String> whyNotReplaceable(TableName table) throws IOException {
         return table.equals(TABLE)
                 ? obstaclesOnDisk().stream().findFirst().map(RestoreObstacle::describe)
                 : Optional.of(describeOther(table));

@@ -91,7 +91,7 @@ final class StoppedDataDirectory implements StoppedTables {
 
     @Override
     public Optional<String> whyNotRestorable(TableName table) throws IOException {
-        if (Files.exists(data.volume())) {
+        if (Files.exists(data.volume()) || !data.isSupportedSystem()) {
             return data.whyNotRestorable(table);
         }
         try { // The tool creates what is missing, so only the name can be wrong.

@@ -251,7 +251,7 @@ final class Subdirectories extends DataDirectory {
     }
 
     @Override
-    public Optional<String> whyNotRestorable(TableName table) throws IOException {
+    Optional<String> whyNotReplaceable(TableName table) throws IOException {
         Optional<String> malformed = whyNoDirectory(table);
         if (malformed.isPresent()) {
             return malformed;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
@@ -53,6 +54,11 @@ public record FileLocation(String encodedPath) implements Location {
             throw new LocationFormatException(
                     "longer than " + LocationPath.MAX_CHARS + " characters when it is percent-encoded");
         }
+        try {
+            directoryOf(encodedPath);
+        } catch (InvalidPathException e) {
+            throw new LocationFormatException("its path has a character that this operating system does not allow");
+        }
     }
 
     /** Parses the text after the scheme. */
@@ -97,11 +103,12 @@ public record FileLocation(String encodedPath) implements Location {
 
     /** Returns the directory. Its links are not resolved, so it may lead anywhere. */
     public Path directory() {
-        // Only a URI gives the JDK bytes. It converts a text by the locale, and in the POSIX locale refuses all but
-        // ASCII.
-        return encodedPath.indexOf('%') < 0
-                ? Path.of(encodedPath)
-                : Path.of(URI.create(PREFIX + encode(encodedPath, NOT_IN_URI)));
+        return directoryOf(encodedPath);
+    }
+
+    /** Only a URI gives the JDK bytes, whatever the locale, and only there may a slash precede a drive of Windows. */
+    private static Path directoryOf(String encodedPath) {
+        return Path.of(URI.create(PREFIX + encode(encodedPath, NOT_IN_URI)));
     }
 
     @Override

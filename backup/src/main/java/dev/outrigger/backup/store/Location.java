@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store;
 
+import java.io.File;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ public sealed interface Location permits FileLocation, S3Location {
 
     /**
      * Parses a location as people write it: {@code /absolute/path}, a {@code file:} URL or {@code s3://bucket/prefix}. The case of the scheme,
-     * a trailing slash and spaces around the text do not count.
+     * a trailing slash and spaces around the text do not count. On Windows, a path may begin with a drive.
      *
      * @throws LocationFormatException if the text is malformed; the message does not contain the text, because a password may be in it
      */
@@ -22,6 +23,9 @@ public sealed interface Location permits FileLocation, S3Location {
         String typed = text.strip();
         if (typed.startsWith("/")) {
             return FileLocation.parsePlain(typed);
+        }
+        if (File.separatorChar == '\\' && typed.matches("[A-Za-z]:[\\\\/].*")) {
+            return FileLocation.parsePlain("/" + typed.replace('\\', '/'));
         }
         String lowerCase = typed.toLowerCase(Locale.ROOT);
         if (lowerCase.startsWith(FileLocation.SCHEME)) {

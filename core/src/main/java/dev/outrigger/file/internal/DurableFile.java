@@ -1,6 +1,8 @@
 package dev.outrigger.file.internal;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -94,7 +96,20 @@ public final class DurableFile {
         }
     }
 
-    /** Forces the names in a directory to the disk. Only POSIX systems support and need this. */
+    /** Forces a file that is closed already, or the names in a directory, to the disk. Does not follow a link. */
+    public static void force(Path path) throws IOException {
+        // Windows opens no directory, and silently forces nothing through a channel that only reads.
+        boolean isPosix = isPosix(path);
+        if (isPosix || !Files.isDirectory(path)) {
+            try (FileChannel channel = FileChannel.open(path, isPosix ? READ : WRITE, NOFOLLOW_LINKS)) {
+                channel.force(true);
+            } catch (IOException e) {
+                throw FileFailures.at(path, e);
+            }
+        }
+    }
+
+    /** Forces the names in a directory to the disk. Java can do this only on POSIX systems. */
     public static void forceDirectory(Path directory) throws IOException {
         if (isPosix(directory)) {
             try (FileChannel channel = FileChannel.open(directory, READ)) {
@@ -114,7 +129,8 @@ public final class DurableFile {
                 : new FileAttribute<?>[0];
     }
 
-    static boolean isPosix(Path file) {
+    /** Tells whether the file system of a path has POSIX permissions. That of Windows does not. */
+    public static boolean isPosix(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

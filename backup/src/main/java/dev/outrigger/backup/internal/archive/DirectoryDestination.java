@@ -4,13 +4,12 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.disk.DiskSync;
 import dev.outrigger.backup.internal.disk.SyncingOutputStream;
-import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.host.RestoredNames;
 import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.file.internal.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +62,7 @@ final class DirectoryDestination extends ArchiveDestination {
     private OutputStream createFile(ArchivedFile archived) throws IOException {
         syncLargeFile();
         String name = archived.name().value();
-        Path file = resolve(name);
+        Path file = RestoredNames.resolve(root, name, "file");
         String directory = directoryOf(name);
         if (!directory.equals(currentDirectory) || unsyncedFiles.size() == MAX_UNSYNCED) {
             syncFiles();
@@ -77,18 +76,6 @@ final class DirectoryDestination extends ArchiveDestination {
             unsyncedFiles.add(name);
         }
         return out;
-    }
-
-    private Path resolve(String name) throws IOException {
-        try {
-            return root.resolve(name);
-        } catch (InvalidPathException e) {
-            throw new TableException(
-                    "Cannot create the file " + TableException.quoted(name)
-                            + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8
-                            + ", and try again.",
-                    e);
-        }
     }
 
     private static String directoryOf(String name) {
@@ -105,7 +92,7 @@ final class DirectoryDestination extends ArchiveDestination {
         }
         if (!name.equals(ROOT)) {
             createDirectories(directoryOf(name));
-            modes.createDirectory(resolve(name));
+            modes.createDirectory(root.resolve(name));
         } else if (Files.isDirectory(root, NOFOLLOW_LINKS)) {
             modes = FileModes.inStaged(root);
         } else {

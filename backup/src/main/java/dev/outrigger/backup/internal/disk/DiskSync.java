@@ -1,15 +1,10 @@
 package dev.outrigger.backup.internal.disk;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.READ;
-
 import dev.outrigger.concurrent.DaemonThreadPool;
-import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.file.internal.DurableFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +94,7 @@ public final class DiskSync implements AutoCloseable {
     private void forceInBackground(String name, Runnable end) {
         execute(() -> {
             try {
-                runUnlessFailed(() -> force(name));
+                runUnlessFailed(() -> DurableFile.force(root.resolve(name)));
             } finally {
                 end.run();
             }
@@ -139,15 +134,6 @@ public final class DiskSync implements AutoCloseable {
     @FunctionalInterface
     private interface IoAction {
         void run() throws IOException;
-    }
-
-    private void force(String name) throws IOException {
-        Path file = root.resolve(name);
-        try (FileChannel channel = FileChannel.open(file, Set.of(READ, NOFOLLOW_LINKS))) {
-            channel.force(true);
-        } catch (IOException e) {
-            throw FileFailures.at(file, e);
-        }
     }
 
     /**

@@ -18,7 +18,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -105,21 +104,13 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
     }
 
     private static Path resolve(Path table, String name) throws TableException {
-        try {
-            Path directory = table.resolve(name).normalize();
-            if (!directory.startsWith(table)) {
-                throw new TableException("The backup lists the directory " + quoted(name)
-                        + ", which is outside its table. No node writes that, so restore another backup, and check"
-                        + " who can write to the location.");
-            }
-            return directory;
-        } catch (InvalidPathException e) {
-            throw new TableException(
-                    "Cannot create the directory " + quoted(name)
-                            + ": its name is not valid in the locale of this process. " + TableException.USE_UTF_8
-                            + ", and restore again.",
-                    e);
+        Path directory = RestoredNames.resolve(table, name, "directory").normalize();
+        if (!directory.startsWith(table)) {
+            throw new TableException("The backup lists the directory " + quoted(name)
+                    + ", which is outside its table. No node writes that, so restore another backup, and check"
+                    + " who can write to the location.");
         }
+        return directory;
     }
 
     @Override

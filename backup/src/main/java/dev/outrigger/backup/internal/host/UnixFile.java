@@ -29,9 +29,14 @@ public record UnixFile(Object identity, int mode, int group, int names) {
     private static final int TYPE = 0170000;
     private static final int DIRECTORY = 0040000;
 
+    /** Tells whether the file system of a path has these attributes. That of Windows does not. */
+    public static boolean isSupported(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("unix");
+    }
+
     /** Does not follow a symbolic link. Empty if the file system has no modes. */
     public static Optional<UnixFile> read(Path path) throws IOException {
-        if (!path.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+        if (!isSupported(path)) {
             return Optional.empty();
         }
         Map<String, Object> found = Files.readAttributes(path, "unix:fileKey,mode,gid,nlink", NOFOLLOW_LINKS);

@@ -19,6 +19,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileModes;
 import dev.outrigger.file.internal.FileTree;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,7 +258,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
                 .toList();
         String path = TypedPaths.show(tableDirectory(table, ""));
         return shards.size() == 1
-                ? path + "/" + shards.get(0).id()
+                ? path + File.separator + shards.get(0).id()
                 : path + (shards.isEmpty() ? "" : " (with a subdirectory for each shard)");
     }
 

@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.text.Sentences;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -229,7 +230,8 @@ final class StoppedNode implements AutoCloseable {
     }
 
     static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
+        // On Windows, that is a name like any other.
+        return File.separatorChar == '/' && "root".equals(System.getProperty("user.name"));
     }
 
     /** Creates the directory of the library, and locks it until {@link #close}. */

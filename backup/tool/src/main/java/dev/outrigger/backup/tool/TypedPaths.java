@@ -58,6 +58,11 @@ record TypedPaths(Invocation invocation) {
         } catch (IOException e) {
             throw new ToolException(
                     ExitCode.USAGE, ToolException.explain("Cannot follow a symbolic link in " + name, e), e);
+        } catch (InvalidPathException e) {
+            throw new ToolException(
+                    ExitCode.USAGE,
+                    "The path in " + name + " has a character that this operating system does not allow. Correct it.",
+                    e);
         }
     }
 
@@ -86,6 +91,7 @@ record TypedPaths(Invocation invocation) {
 
     /** Returns an absolute path as text, in every locale. */
     static String show(Path path) {
-        return path.toUri().getPath().replaceFirst("(?<=.)/$", "");
+        String text = path.toString();
+        return hasLostCharacters(text) ? path.toUri().getPath().replaceFirst("(?<=.)/$", "") : text;
     }
 }

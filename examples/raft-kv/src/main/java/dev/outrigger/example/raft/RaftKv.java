@@ -5,6 +5,7 @@ import dev.outrigger.example.kv.store.StoreException;
 import dev.outrigger.netty.SidecarStartException;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -59,6 +60,11 @@ public final class RaftKv {
     }
 
     private void run() throws IOException, InterruptedException {
+        if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
+            throw new IOException(
+                    "Cannot run on Windows, where Java cannot force the directories of a replica to the disk."
+                            + " Run this example on Linux, or try kv-node.");
+        }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "raft-shutdown"));
         try {
             nodes.start();

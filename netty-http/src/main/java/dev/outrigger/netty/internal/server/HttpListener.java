@@ -1,5 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
+import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.netty.SidecarStartException;
 import dev.outrigger.text.IoCause;
 import io.netty.channel.ChannelFuture;
@@ -41,9 +42,16 @@ final class HttpListener {
      * @throws SidecarStartException if the address cannot be bound
      */
     static HttpListener bind(ListenerConfig config, EventLoopHolder eventLoopHolder) {
-        return config.address() instanceof BindAddress.UnixSocket socket
-                ? bindUnixSocket(config, socket, ListenerChannel.openUnixSocket(eventLoopHolder))
-                : bindTcp(config, ListenerChannel.openTcp(eventLoopHolder));
+        if (!(config.address() instanceof BindAddress.UnixSocket socket)) {
+            return bindTcp(config, ListenerChannel.openTcp(eventLoopHolder));
+        }
+        if (!DurableFile.isPosix(socket.file())) {
+            throw cannotListen(
+                    config,
+                    "Windows has no file modes, which decide who may connect to a socket. Listen on 127.0.0.1 instead.",
+                    new UnsupportedOperationException("POSIX file modes"));
+        }
+        return bindUnixSocket(config, socket, ListenerChannel.openUnixSocket(eventLoopHolder));
     }
 
     /** Binds an IP address to a channel that is open already, as {@link #bind} does. */

@@ -95,9 +95,10 @@ final class Database implements AutoCloseable {
                 : use(rocks -> register(name, rocks.createColumnFamily(descriptor(name, rocksDbOptions))));
     }
 
-    /** Creates a column family from exported files, which are moved into the database. */
+    /** Creates a column family from exported files, which are moved into the database, or copied on Windows. */
     ColumnFamilyHandle importFamily(String name, ExportImportFilesMetaData files) throws RocksDBException {
-        try (ImportColumnFamilyOptions moving = new ImportColumnFamilyOptions().setMoveFiles(true)) {
+        try (ImportColumnFamilyOptions moving =
+                new ImportColumnFamilyOptions().setMoveFiles(FileTree.MAY_LINK_OPEN_FILES)) {
             return use(rocks -> register(
                     name, rocks.createColumnFamilyWithImport(descriptor(name, rocksDbOptions), moving, files)));
         }

@@ -57,7 +57,7 @@ final class DatabaseFileSnapshot {
         for (String listed : files.files) {
             String name = relative(listed);
             if (name.endsWith(TABLE_FILE)) {
-                Files.createLink(target.resolve(name), database.resolve(name));
+                linkOrCopy(name, target);
             } else if (name.startsWith(MANIFEST)) {
                 copy(name, files.manifestFileSize, target);
                 Files.writeString(target.resolve("CURRENT"), name + "\n", US_ASCII);
@@ -70,6 +70,14 @@ final class DatabaseFileSnapshot {
 
     private static String relative(String listed) {
         return listed.startsWith("/") ? listed.substring(1) : listed;
+    }
+
+    private void linkOrCopy(String name, Path target) throws IOException {
+        if (FileTree.MAY_LINK_OPEN_FILES) {
+            Files.createLink(target.resolve(name), database.resolve(name));
+        } else {
+            copy(name, Files.size(database.resolve(name)), target);
+        }
     }
 
     private void copy(String name, long bytes, Path target) throws IOException {

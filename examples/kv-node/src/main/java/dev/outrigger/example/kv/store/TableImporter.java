@@ -1,7 +1,5 @@
 package dev.outrigger.example.kv.store;
 
-import static java.nio.file.StandardOpenOption.READ;
-
 import dev.outrigger.backup.directory.StagingDirectory;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
@@ -9,7 +7,6 @@ import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.example.kv.store.StoreException.Reason;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +50,7 @@ final class TableImporter {
                         slots.shards().get(place),
                         entry.families().get(place)));
             }
-            force(databaseDirectory);
+            FileTree.force(databaseDirectory);
             return table;
         } catch (RocksDBException | IOException | RuntimeException e) {
             database.drop(entry.families());
@@ -154,14 +151,8 @@ final class TableImporter {
     private static void forceAll(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                force(file);
+                FileTree.force(file);
             }
-        }
-    }
-
-    private static void force(Path fileOrDirectory) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrDirectory, READ)) {
-            channel.force(true);
         }
     }
 }
