@@ -101,5 +101,17 @@
                 <exec.mainClass>dev.outrigger.example.raft.RaftKv</exec.mainClass>
             </properties>
         </profile>
+        <!-- This example refuses to start on Windows. -->
+        <profile>
+            <id>windows</id>
+            <activation>
+                <os>
+                    <family>windows</family>
+                </os>
+            </activation>
+            <properties>
+                <skipTests>true</skipTests>
+            </properties>
+        </profile>
     </profiles>
 </project>

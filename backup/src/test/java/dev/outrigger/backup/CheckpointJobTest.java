@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.http.Method;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jobs of a node whose engine writes checkpoints. */
+@NeedsUnix("DirectoryTables")
 class CheckpointJobTest {
 
     private final TestSidecar sidecar = new TestSidecar();

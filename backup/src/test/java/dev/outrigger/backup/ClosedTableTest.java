@@ -14,6 +14,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The host cannot open a table that a backup or a restore has closed. */
 @Tag("integration")
+@NeedsUnix("DirectoryTables")
 class ClosedTableTest {
 
     private final Set<String> unopenable = ConcurrentHashMap.newKeySet();

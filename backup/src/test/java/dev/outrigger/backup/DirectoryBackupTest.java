@@ -21,6 +21,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.ops.health.RunFile;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backups and restores of {@link DirectoryTables} through the routes. */
+@NeedsUnix("DirectoryTables")
 class DirectoryBackupTest {
 
     private final ReentrantLock lock = new ReentrantLock();

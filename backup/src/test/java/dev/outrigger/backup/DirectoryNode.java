@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.awaitResponse;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static dev.outrigger.backup.TestNode.json;
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,7 @@ final class DirectoryNode implements AutoCloseable {
         root = Files.createDirectories(home.resolve("backups"));
         tables = layout.open();
         settings.apply(Backups.builder("node-1", "store", "1.0", tables, tables, home.resolve("ops"))
-                        .root("file://" + root))
+                        .root(fileUrl(root)))
                 .open()
                 .install(sidecar);
         sidecar.start();
@@ -55,7 +56,7 @@ final class DirectoryNode implements AutoCloseable {
 
     private String post(String path, String id, String more) {
         return send(
-                Method.POST, path, "{\"backup_id\":\"" + id + "\",\"location\":\"file://" + root + "\"" + more + "}");
+                Method.POST, path, "{\"backup_id\":\"" + id + "\",\"location\":\"" + fileUrl(root) + "\"" + more + "}");
     }
 
     private String send(Method method, String path, String body) {

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,6 +86,7 @@ class ErrorRedactionTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aDirectoryIsOnlyNamedAsInTheRequest() throws Exception {
         Path real = Files.createDirectories(directory.resolve("canary-real"));
         Files.createSymbolicLink(directory.resolve("link"), real);

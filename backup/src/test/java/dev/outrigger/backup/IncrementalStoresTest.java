@@ -18,6 +18,7 @@ import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,6 +166,7 @@ class IncrementalStoresTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkInPlaceOfThePiecesLeadsNowhereAndStopsNoCollection() throws Exception {
         Path root = Files.createDirectory(directory.resolve("backups"));
         Path outside = Files.createDirectory(directory.resolve("outside"));

@@ -17,6 +17,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -78,6 +79,7 @@ class KeyFilesTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void anIdentityFileComesAndGoesAsKubernetesMountsIt() throws Exception {
         Files.createSymbolicLink(file, Path.of("..data/key"));
         startWith(IDENTITY, file);
@@ -97,6 +99,7 @@ class KeyFilesTest {
     }
 
     @Test
+    @NeedsUnix("paths that JSON does not escape")
     void answerAndStatusNameAnUnusableFileAndItsCause() throws Exception {
         Files.writeString(file, "# from paper\n\n" + ONLINE.identity().substring(0, 73) + "O");
         startWith(IDENTITY, file);

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -221,7 +222,8 @@ class LocationCheckTest {
                 new NodeAtRealStore(directory, missing.toString(), builder -> builder.root(outer.toString()));
         node = real.node;
 
-        assertThat(real.check().message().orElseThrow()).contains(missing + ". ", "for backups does not exist");
+        assertThat(real.check().message().orElseThrow())
+                .contains(fileUrl(missing) + ". ", "for backups does not exist");
         assertThat(outer).isEmptyDirectory();
 
         Files.createDirectory(missing);

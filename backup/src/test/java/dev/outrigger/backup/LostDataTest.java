@@ -20,6 +20,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that may have lost its data is degraded, and unready if it is set to wait for a restore. */
 @Tag("slow")
+@NeedsUnix("DirectoryTables")
 class LostDataTest {
 
     private static final UnaryOperator<BackupsBuilder> WAITING = LostDataTest::waiting;

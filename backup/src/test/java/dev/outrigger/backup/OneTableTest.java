@@ -16,6 +16,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backups and restores of {@link DirectoryTables#oneTable} through the routes. */
+@NeedsUnix("DirectoryTables")
 class OneTableTest {
 
     private static final String OVERWRITE = ",\"restore_mode\":\"overwrite\"";

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -79,9 +80,7 @@ class OutageCostTest {
         s3 = new FakeS3();
         s3.fault = call ->
                 Optional.of(FakeS3.Answer.error(503, "ServiceUnavailable")).filter(any -> isDown);
-        root = store.equals("bucket")
-                ? "s3://backups/kv"
-                : "file://" + Files.createDirectory(directory.resolve("disk"));
+        root = store.equals("bucket") ? "s3://backups/kv" : fileUrl(Files.createDirectory(directory.resolve("disk")));
         at = new NodeAtRealStore(directory, root, builder -> {
             builder.retryFor(Outages.MAX_DURATION)
                     .parallelShards(1)

@@ -18,6 +18,7 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host whose liveness check fails whenever a job pauses it. Each pause lasts until the check has noticed it. */
 @Tag("slow")
+@NeedsUnix("DirectoryTables")
 class PausedHostTest {
 
     private static final String OVERWRITE = ",\"restore_mode\":\"overwrite\"";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
@@ -91,6 +92,7 @@ class ReleasedNodeTest {
 
     @ParameterizedTest
     @MethodSource("origins")
+    @NeedsUnix("DirectoryTables")
     void aRestoreCompletesAndNamesTheFileThatItHadRemoved(String origin) throws Exception {
         ConfiguredNode host = load(NodeSampleWriter.WARNINGS, origin);
         assertThat(TestFiles.contents(directory).keySet()).noneMatch(file -> file.endsWith("engine.log"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
 import dev.outrigger.testing.TestModes;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A node obeys the markers, state and modes in the samples of {@link RecoverySampleWriter}. Each test has a sample of its own. */
 @ParameterizedClass
 @MethodSource("origins")
+@NeedsUnix("DirectoryTables")
 class ReleasedRecoveryTest {
 
     @TempDir

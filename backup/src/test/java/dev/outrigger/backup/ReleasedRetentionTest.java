@@ -10,6 +10,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node obeys the records, tombstones and jobs in the samples of {@link RetentionSampleWriter}. Each test has a sample of its own. */
 @ParameterizedClass
 @MethodSource("origins")
+@NeedsUnix("DirectoryTables")
 class ReleasedRetentionTest {
 
     private static final String AT = "?location=" + TEST_LOCATION;

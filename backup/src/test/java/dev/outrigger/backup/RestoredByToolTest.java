@@ -10,6 +10,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node starts with tables that the backup tool has restored. */
+@NeedsUnix("DirectoryTables")
 class RestoredByToolTest {
 
     @TempDir

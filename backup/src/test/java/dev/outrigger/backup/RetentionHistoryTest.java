@@ -4,6 +4,7 @@ import static dev.outrigger.backup.TestNode.awaitResponse;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static dev.outrigger.backup.TestNode.json;
 import static dev.outrigger.backup.TestNode.problem;
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.repository.ObjectStores;
@@ -48,7 +49,7 @@ class RetentionHistoryTest {
     @BeforeEach
     void createLocation() throws IOException {
         backups = Files.createDirectory(directory.resolve("backups")).toRealPath();
-        location = "file://" + backups;
+        location = fileUrl(backups);
         stores = new ObjectStores(
                 AllowedLocations.of(List.of(Location.parse(location))),
                 S3Settings.builder().build(),

@@ -11,6 +11,7 @@ import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that implements the SPI itself shares its process with {@link DirectoryTables} that it does not use. */
+@NeedsUnix("DirectoryTables")
 class TablesOfOtherNodesTest {
 
     private static final TableName TABLE = new TableName("data");

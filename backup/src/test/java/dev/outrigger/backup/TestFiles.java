@@ -2,6 +2,7 @@ package dev.outrigger.backup;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ public final class TestFiles {
         if (Files.exists(directory)) {
             try (Stream<Path> found = Files.walk(directory)) {
                 for (Path file : found.filter(Files::isRegularFile).toList()) {
-                    contents.put(directory.relativize(file).toString(), Files.readString(file, ISO_8859_1));
+                    contents.put(Systems.withSlashes(directory.relativize(file)), Files.readString(file, ISO_8859_1));
                 }
             }
         }
@@ -61,6 +62,7 @@ public final class TestFiles {
 
     /** Returns how much space a directory takes on the disk. A sparse file takes less than its length. */
     public static long usedBytes(Path directory) throws IOException {
+        Systems.assumeLinux("du and sparse files");
         Process du = new ProcessBuilder("du", "-sk", directory.toString()).start();
         String output = new String(du.getInputStream().readAllBytes(), ISO_8859_1);
         return 1024 * Long.parseLong(output.substring(0, output.indexOf('\t')));

@@ -5,6 +5,7 @@ import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ final class TestSnapshot implements TableSnapshot {
                 List<ShardFile> files = new ArrayList<>();
                 try (Stream<Path> found = Files.walk(directory)) {
                     for (Path file : found.filter(Files::isRegularFile).sorted().toList()) {
-                        String path = directory.relativize(file).toString();
+                        String path = Systems.withSlashes(directory.relativize(file));
                         files.add(
                                 path.endsWith(".segment") ? ShardFile.immutable(path, file) : ShardFile.of(path, file));
                     }

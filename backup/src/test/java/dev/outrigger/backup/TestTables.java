@@ -11,6 +11,7 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
@@ -117,7 +118,7 @@ public final class TestTables implements BackupSource, RestoreTarget {
             for (Path generation : TestFiles.list(directory)) {
                 String name = generation.getFileName().toString();
                 if (!name.equals(current) && !name.equals(CURRENT)) {
-                    left.add(root.relativize(generation).toString());
+                    left.add(Systems.withSlashes(root.relativize(generation)));
                 }
             }
         }

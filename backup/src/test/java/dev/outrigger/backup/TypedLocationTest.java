@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.http.Method;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All spellings of a directory are one location for the routes. */
+@NeedsUnix("its spellings of paths")
 class TypedLocationTest {
 
     @TempDir

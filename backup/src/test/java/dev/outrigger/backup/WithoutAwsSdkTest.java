@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.http.Method;
@@ -26,7 +27,7 @@ class WithoutAwsSdkTest {
     @Test
     void directoriesNeedNoAwsSdk() throws Exception {
         Path backups = Files.createDirectory(directory.resolve("backups"));
-        assertThat(backUpInSuchAHost("file://" + backups)).isEqualTo("completed");
+        assertThat(backUpInSuchAHost(fileUrl(backups))).isEqualTo("completed");
     }
 
     @Test
@@ -40,7 +41,7 @@ class WithoutAwsSdkTest {
 
     @Test
     void recipientsNameTheMissingLibrary() throws Exception {
-        assertThat(backUpInSuchAHost("file://" + Files.createDirectory(directory.resolve("encrypted"))))
+        assertThat(backUpInSuchAHost(fileUrl(Files.createDirectory(directory.resolve("encrypted")))))
                 .isEqualTo("The class path lacks com.exceptionfactory.jagged:jagged-x25519, for encrypted"
                         + " backups. Add version 1.0.0 or newer to the application.");
     }

@@ -16,7 +16,7 @@ class WithoutTemporaryDirectoryTest {
 
     /** Runs in a process of its own: makes a backup, and fails if that does. */
     public static void main(String[] directories) {
-        String state = new WithoutAwsSdkTest.Backup(Path.of(directories[0])).apply("file://" + directories[1]);
+        String state = new WithoutAwsSdkTest.Backup(Path.of(directories[0])).apply(directories[1]);
         assertThat(state).isEqualTo("completed");
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -24,7 +25,7 @@ class JsonWriterTest {
     @Test
     void aPathIsAStringAndACounterIsANumber() {
         assertThat(write(json -> json.anyField("path", Path.of("data", "x")).anyField("count", new AtomicLong(3))))
-                .isEqualTo("{\"path\":\"data/x\",\"count\":3}");
+                .isEqualTo("{\"path\":\"data%sx\",\"count\":3}", File.separator.replace("\\", "\\\\"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.outrigger.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ class KeystorePasswordTest {
     }
 
     @Test
+    @NeedsUnix("its error for a directory")
     void aFileThatIsTooLargeOrNotTextHasNoPassword() throws IOException {
         Path file = Files.writeString(directory.resolve("password"), "x".repeat(4097));
         assertThatThrownBy(KeystorePassword.fromFile(file)::read)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.secrets.SecretStoreException.Reason;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,6 +143,7 @@ class KeystoreTest {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void onlyTheOwnerCanReadTheFile() throws IOException {
         try (Keystore keystore = testKeystore.open()) {
             assertThat(permissions()).isEqualTo("rw-------");
@@ -165,6 +167,7 @@ class KeystoreTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aSymbolicLinkIsKept() throws IOException {
         Path real = Files.createDirectory(directory.resolve("real")).resolve("keystore");
         testKeystore.open().close();

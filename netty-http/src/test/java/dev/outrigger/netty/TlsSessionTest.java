@@ -60,7 +60,9 @@ final class TlsSessionTest {
 
     @AfterEach
     void close() {
-        server.close();
+        if (server != null) { // Only Linux has epoll.
+            server.close();
+        }
     }
 
     private SSLSocket connect(String protocol) throws IOException {

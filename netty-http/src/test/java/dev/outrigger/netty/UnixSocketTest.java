@@ -29,9 +29,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests sidecars that listen on a Unix domain socket. */
+@EnabledOnOs(OS.LINUX) // The temporary directory of macOS is too long for the path of a socket.
 final class UnixSocketTest {
 
     @TempDir

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +25,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a backup takes from the copy that the engine writes. */
+@NeedsUnix("DirectoryTables")
 class CheckpointTest {
 
     @TempDir
@@ -68,7 +68,6 @@ class CheckpointTest {
     }
 
     @Test
-    @EnabledOnOs({OS.LINUX, OS.MAC})
     void thePathIsNewPrivateAndOnTheFileSystemOfTheTable() throws Exception {
         assertThat(backUp(engine.open((table, copy) -> {
                     assertThat(copy).doesNotExist();
@@ -129,7 +128,6 @@ class CheckpointTest {
     }
 
     @ParameterizedTest
-    @EnabledOnOs({OS.LINUX, OS.MAC})
     @CsvSource({"CURRENT, true", "app/db/CURRENT, true", "db/CURRENT, false", "CURRENT rows, false", "dump, false"})
     void aCopyWithAllFilesInOtherDirectoriesGetsAWarning(String names, boolean warns) throws Exception {
         engine.host.write("orders/db/CURRENT", "live");
@@ -207,7 +205,6 @@ class CheckpointTest {
     }
 
     @Test
-    @EnabledOnOs({OS.LINUX, OS.MAC})
     void theBackupHasTheModesOfTheLiveFilesAndNoneThatIsMoreOpen() throws Exception {
         engine.host.write("orders/keys/secret", "live");
         engine.host.write("orders/run", "live");

@@ -15,6 +15,7 @@ import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@NeedsUnix("DirectoryTables")
 class DirectoryTablesTest {
 
     private static final Map<String, String> OLD = Map.of("1.log", "old", "index/1", "i");

@@ -12,6 +12,7 @@ import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The action of one table hangs, or writes more than the volume can spare. */
+@NeedsUnix("DirectoryTables")
 class HangingCheckpointTest {
 
     private static final TableName USERS = new TableName("users");

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ends a restore at each of its steps, as {@code kill -9} does, and starts the host again. */
+@NeedsUnix("DirectoryTables")
 class KilledExchangeTest {
 
     private static final Map<String, String> OLD = Map.of("1.log", "old");

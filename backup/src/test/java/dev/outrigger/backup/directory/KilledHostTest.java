@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process that replaces a table again and again. Until then no other one can open the tables. */
+@NeedsUnix("DirectoryTables")
 class KilledHostTest {
 
     @TempDir

@@ -9,6 +9,7 @@ import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The host locks a file of its table, as RocksDB and Lucene do. On POSIX systems, closing the file once releases all locks of the process. */
+@NeedsUnix("DirectoryTables")
 class LockedTableTest {
 
     @TempDir

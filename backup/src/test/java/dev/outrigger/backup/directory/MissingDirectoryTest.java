@@ -9,6 +9,7 @@ import dev.outrigger.backup.directory.DirectoryTables.TableAction;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The disk does not tell whether the engine has a table open. */
+@NeedsUnix("DirectoryTables")
 class MissingDirectoryTest {
 
     private static final Map<String, String> RESTORED = Map.of("1.log", "restored");

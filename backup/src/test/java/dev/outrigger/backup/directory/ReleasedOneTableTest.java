@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@link DirectoryTables#oneTable} finds the files that a release has kept beside the directory of the engine. */
+@NeedsUnix("DirectoryTables")
 class ReleasedOneTableTest {
 
     static Stream<String> origins() throws IOException {

@@ -1,9 +1,11 @@
 package dev.outrigger.backup.store;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ class AllowedLocationsTest {
     void makeRoot() throws IOException {
         root = Files.createDirectory(temporary.toRealPath().resolve("root"));
         outside = Files.createDirectory(temporary.toRealPath().resolve("outside"));
-        roots = AllowedLocations.of(List.of(Location.parse("file://" + root), Location.parse("s3://backups/prod/")));
+        roots = AllowedLocations.of(List.of(Location.parse(fileUrl(root)), Location.parse("s3://backups/prod/")));
     }
 
     @ParameterizedTest
@@ -70,7 +72,7 @@ class AllowedLocationsTest {
         AllowedLocations none = AllowedLocations.of(List.of());
         assertThatThrownBy(() -> none.check(Location.parse("s3://backups/prod")))
                 .isInstanceOf(LocationNotAllowedException.class);
-        assertThatThrownBy(() -> none.check(new FileLocation(root.toString())))
+        assertThatThrownBy(() -> none.check(Location.parse(root.toString())))
                 .isInstanceOf(LocationNotAllowedException.class);
     }
 
@@ -78,27 +80,29 @@ class AllowedLocationsTest {
     void aDirectoryUnderARootNeedNotExist() throws IOException {
         assertThat(resolve(root)).isEqualTo(root);
         assertThat(resolve(root.resolve("a/b"))).isEqualTo(root.resolve("a/b"));
-        assertNotAllowed("file://" + root + "2");
-        assertNotAllowed("file://" + outside + "/a");
+        assertNotAllowed(fileUrl(root) + "2");
+        assertNotAllowed(fileUrl(outside) + "/a");
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkThatLeavesTheRootIsRefusedAnywhereInThePath() throws IOException {
         Files.createSymbolicLink(root.resolve("out"), outside);
         Files.createSymbolicLink(root.resolve("up"), Path.of(".."));
         Files.createSymbolicLink(root.resolve("again"), root.resolve("out"));
-        assertNotAllowed("file://" + root + "/out");
-        assertNotAllowed("file://" + root + "/out/a/b");
-        assertNotAllowed("file://" + root + "/up");
-        assertNotAllowed("file://" + root + "/up/outside");
-        assertNotAllowed("file://" + root + "/again/a");
+        assertNotAllowed(fileUrl(root) + "/out");
+        assertNotAllowed(fileUrl(root) + "/out/a/b");
+        assertNotAllowed(fileUrl(root) + "/up");
+        assertNotAllowed(fileUrl(root) + "/up/outside");
+        assertNotAllowed(fileUrl(root) + "/again/a");
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkWithoutATargetIsRefused() throws IOException {
         Files.createSymbolicLink(root.resolve("later"), outside.resolve("later"));
-        assertNotAllowed("file://" + root + "/later");
-        assertNotAllowed("file://" + root + "/later/a");
+        assertNotAllowed(fileUrl(root) + "/later");
+        assertNotAllowed(fileUrl(root) + "/later/a");
     }
 
     @Test
@@ -127,6 +131,7 @@ class AllowedLocationsTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aCycleOfLinksIsAnError() throws IOException {
         Files.createSymbolicLink(root.resolve("a"), root.resolve("b"));
         Files.createSymbolicLink(root.resolve("b"), root.resolve("a"));
@@ -134,6 +139,7 @@ class AllowedLocationsTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkThatStaysInsideIsFollowed() throws IOException {
         Path inside = Files.createDirectory(root.resolve("inside"));
         Files.createSymbolicLink(root.resolve("alias"), inside);
@@ -143,11 +149,12 @@ class AllowedLocationsTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aRootMayBeALinkItself() throws IOException {
         Path alias = Files.createSymbolicLink(temporary.resolve("alias"), root);
-        AllowedLocations byAlias = AllowedLocations.of(List.of(new FileLocation(alias.toString())));
-        assertThat(byAlias.resolve(new FileLocation(alias + "/a"))).isEqualTo(root.resolve("a"));
-        assertThat(byAlias.resolve(new FileLocation(root + "/a"))).isEqualTo(root.resolve("a"));
+        AllowedLocations byAlias = AllowedLocations.of(List.of(Location.parse(alias.toString())));
+        assertThat(byAlias.resolve((FileLocation) Location.parse(alias + "/a"))).isEqualTo(root.resolve("a"));
+        assertThat(byAlias.resolve((FileLocation) Location.parse(root + "/a"))).isEqualTo(root.resolve("a"));
     }
 
     @Test
@@ -160,11 +167,11 @@ class AllowedLocationsTest {
                 .isEqualTo("The directory " + root
                         + " for backups does not exist or cannot be entered. Mount its disk, create it"
                         + " or check its permissions: the node does not create it.");
-        assertNotAllowed("file://" + outside);
+        assertNotAllowed(fileUrl(outside));
     }
 
     private Path resolve(Path directory) throws IOException {
-        return roots.resolve(new FileLocation(directory.toString()));
+        return roots.resolve((FileLocation) Location.parse(directory.toString()));
     }
 
     private void assertNotAllowed(String location) {

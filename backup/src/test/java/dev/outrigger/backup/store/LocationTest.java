@@ -3,6 +3,7 @@ package dev.outrigger.backup.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.net.URI;
@@ -49,6 +50,7 @@ class LocationTest {
         "s3://my.backups-2/a/b, s3://my.backups-2/a/b",
         "s3://backups/a/b/, s3://backups/a/b",
     })
+    @NeedsUnix("any character in a file name")
     void aLocationHasOneSpelling(String text, String canonical) {
         assertThat(Location.parse(text)).hasToString(canonical);
         assertThat(Location.parse(canonical)).isEqualTo(Location.parse(text));
@@ -150,6 +152,7 @@ class LocationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"My%20Projects/j%C3%BCrgen", "j%FCrgen", "a%2520b", "C%23%3Fx=1", "%5Ba%5D%20%7B%7C%22$1"})
+    @NeedsUnix("any character in a file name")
     void theUriOfAPathLeadsBackToItInAnyLocale(String name) {
         Path path = Path.of(URI.create("file:///nowhere/" + name));
 

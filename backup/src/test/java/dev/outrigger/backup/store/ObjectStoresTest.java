@@ -21,7 +21,7 @@ class ObjectStoresTest {
 
     @Test
     void onlyLocationsUnderARootAreOpened() throws IOException {
-        FileLocation allowed = new FileLocation(root.toRealPath().toString());
+        FileLocation allowed = (FileLocation) Location.parse(root.toRealPath().toString());
         try (ObjectStores stores = stores(allowed)) {
             assertThat(stores.open(Location.parse(allowed + "/a"))).isInstanceOf(DirectoryStore.class);
             assertThatThrownBy(() -> stores.open(Location.parse("file:///etc")))
@@ -44,8 +44,8 @@ class ObjectStoresTest {
     @Test
     void aLocationBelowAFileIsRefused() throws Exception {
         Path file = Files.createFile(root.resolve("file"));
-        try (ObjectStores stores = stores(new FileLocation(root.toString()))) {
-            assertThatThrownBy(() -> stores.open(new FileLocation(file + "/below")))
+        try (ObjectStores stores = stores(Location.parse(root.toString()))) {
+            assertThatThrownBy(() -> stores.open(Location.parse(file + "/below")))
                     .isInstanceOfSatisfying(StoreException.class, e -> {
                         assertThat(e.kind()).isEqualTo(StoreException.Kind.REFUSED);
                         assertThat(e.describe()).contains("a file is where a directory must be");

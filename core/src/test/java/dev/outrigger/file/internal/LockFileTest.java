@@ -3,6 +3,7 @@ package dev.outrigger.file.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.OtherProcess;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -39,6 +40,7 @@ class LockFileTest {
     }
 
     @Test
+    @NeedsUnix("inodes")
     void aLinkToTheFileIsTheSameLock() throws IOException {
         try (LockFile lock = LockFile.tryLock(file).orElseThrow()) {
             Path link = Files.createLink(directory.resolve("link"), file);
@@ -48,6 +50,7 @@ class LockFileTest {
     }
 
     @Test
+    @NeedsUnix("deleting a locked file")
     void anOwnerNoticesThatAnotherOneHasDeletedTheFile() throws IOException {
         try (LockFile lock = LockFile.tryLock(file).orElseThrow()) {
             assertThat(lock.isDeleted()).isFalse();
@@ -62,6 +65,7 @@ class LockFileTest {
 
     /** If the JVM closed its channel, the system could give the identity of the file to another one, which would then be refused. */
     @Test
+    @NeedsUnix("deleting a locked file")
     void aLockThatNobodyRefersToDoesNotAffectOtherFiles() throws IOException {
         WeakReference<LockFile> lost =
                 new WeakReference<>(LockFile.tryLock(file).orElseThrow());

@@ -10,6 +10,7 @@ import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.RequestWithHeaders;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,6 +155,7 @@ final class TokenSourcesTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aReplacedSymbolicLinkIsDetected() throws IOException {
         Path first = Files.writeString(directory.resolve("first"), "old");
         Path second = Files.writeString(directory.resolve("second"), "new");

@@ -11,6 +11,7 @@ import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.health.ProbeClient;
 import dev.outrigger.secrets.Keystore;
 import dev.outrigger.secrets.TestKeystore;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -182,6 +183,7 @@ class SecretRoutesTest {
     }
 
     @Test
+    @NeedsUnix("its error for a directory")
     void aKeystoreThatCannotBeWrittenIs500WithTheCauseAndWithoutThePath() throws IOException {
         Path lock = testKeystore.file().resolveSibling("." + testKeystore.file().getFileName() + ".lock");
         Files.deleteIfExists(lock);

@@ -6,6 +6,7 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ManualExecutor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.ops.ManualScheduler;
+import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class NodeWithoutFurtherClasses {
     /** Loads the classes, since a class that cannot be loaded for lack of memory is loaded later. */
     private static List<Class<?>> load(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.map(file -> directory.relativize(file).toString())
+            return files.map(file -> Systems.withSlashes(directory.relativize(file)))
                     .filter(name -> name.contains("health") && name.endsWith(".class") && !name.endsWith("-info.class"))
                     .<Class<?>>map(name -> forName(name.replace(".class", "").replace('/', '.'), false))
                     .toList();

@@ -9,6 +9,7 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
 import dev.outrigger.ops.health.PreviousRun.End;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +80,7 @@ class RunFileTest {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void theFileHasItsFullSizeFromTheStartAndIsForItsOwnerOnly() throws IOException {
         try (RunFile file = begin(START)) {
             Path path = directory.resolve(RunFile.NAME);

@@ -23,15 +23,22 @@ public final class Programs {
 
     /** Returns the path of a program. */
     public static String path(String name) {
+        assumeLinux();
         return need(name, find(name));
     }
 
     /** Returns the path of a Python with the package {@code prometheus_client}. */
     public static String pythonWithPrometheusClient() {
+        assumeLinux();
         Optional<String> python = Stream.of("/usr/bin/python3", "python3")
                 .filter(Programs::hasPrometheusClient)
                 .findFirst();
         return need("python3-prometheus-client", python);
+    }
+
+    /** Programs of the same name differ elsewhere, such as tar, openssl and bash on macOS. */
+    private static void assumeLinux() {
+        Systems.assumeLinux("its programs");
     }
 
     private static boolean hasPrometheusClient(String python) {

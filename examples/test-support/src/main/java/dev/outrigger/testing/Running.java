@@ -55,10 +55,12 @@ public final class Running implements AutoCloseable {
                 if (!process.waitFor(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)) {
                     throw new IllegalStateException("does not end: " + command);
                 }
-                return new Outcome(process.exitValue(), Files.readString(output));
+                return new Outcome(process.exitValue(), read(output));
             } finally {
                 process.destroyForcibly();
-                Files.delete(output);
+                if (!output.toFile().delete()) { // On Windows, the process may still have it open.
+                    output.toFile().deleteOnExit();
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -71,10 +73,15 @@ public final class Running implements AutoCloseable {
     /** Returns the output so far. */
     public String output() {
         try {
-            return Files.readString(output);
+            return read(output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Replaces what is not UTF-8, since programs on Windows write in its code page. */
+    private static String read(Path output) throws IOException {
+        return new String(Files.readAllBytes(output), UTF_8);
     }
 
     /** Returns the exit code, or an empty optional while the program runs. */
@@ -92,11 +99,13 @@ public final class Running implements AutoCloseable {
 
     /** Sends a signal, such as {@code STOP}. */
     public void signal(String name) {
+        Systems.assumeUnix("signals");
         toEnd(List.of("kill", "-" + name, String.valueOf(process.pid())), "");
     }
 
     /** Sends SIGTERM to the program. */
     public void terminate() {
+        Systems.assumeUnix("signals");
         process.destroy();
     }
 

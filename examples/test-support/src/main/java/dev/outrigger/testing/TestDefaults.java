@@ -2,6 +2,9 @@ package dev.outrigger.testing;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirDeletionStrategy;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
@@ -15,5 +18,10 @@ public final class TestDefaults implements LauncherSessionListener {
         System.setProperty("aws.disableEc2Metadata", "true"); // Also in an IDE, which lacks the environment of the POM.
         long seconds = Timeouts.TEST.plus(StressRun.extraTime()).toSeconds();
         System.getProperties().putIfAbsent(Timeout.DEFAULT_TIMEOUT_PROPERTY_NAME, seconds + "s");
+        if (OS.WINDOWS.isCurrentOs()) { // It deletes no library or jar that this JVM has loaded.
+            System.setProperty(
+                    TempDir.DEFAULT_DELETION_STRATEGY_PROPERTY_NAME,
+                    TempDirDeletionStrategy.IgnoreFailures.class.getName());
+        }
     }
 }

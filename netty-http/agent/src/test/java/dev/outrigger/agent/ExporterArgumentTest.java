@@ -8,6 +8,7 @@ import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -65,6 +66,7 @@ class ExporterArgumentTest {
             [::1]:9404:a.yml               | ::1          | a.yml
             [fe80::1%eth0]:9404:[a]:1:b    | fe80::1%eth0 | [a]:1:b
             """)
+    @NeedsUnix("colons in file names")
     void theArgumentGivesAddressPortAndFile(String argument, String address, String file) {
         Settings settings = settings(argument, Map.of());
 
@@ -75,6 +77,7 @@ class ExporterArgumentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "mbeans=a:1:b", "node-id=9404:a.yml", "exporter-config=C:9404:a.yml,port=1"})
+    @NeedsUnix("colons in file names")
     void optionsAreNeverTakenForTheArgumentAndKeepTheirDefaultAddress(String options) {
         assertThat(new Arguments(options).areOfExporter()).isFalse();
         assertThat(settings(options, Map.of()).value(Setting.ADDRESS)).hasValue("127.0.0.1");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.luben.zstd.ZstdCompressCtx;
 import dev.outrigger.backup.internal.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -181,6 +184,7 @@ class HostileArchiveTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX) // Other systems ignore the case of names.
     void theFileSystemDecidesAboutNamesThatDifferOnlyInCase() throws Exception {
         new TarBuilder()
                 .file("A/x", "1")
@@ -580,6 +584,7 @@ class HostileArchiveTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkInTheDestinationIsNotFollowed() throws Exception {
         TestArchive archive = new TarBuilder().file("d/a", "1").build();
         Files.createSymbolicLink(destination.resolve("d"), outside);

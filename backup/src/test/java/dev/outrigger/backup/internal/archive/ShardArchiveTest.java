@@ -17,6 +17,7 @@ import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -92,6 +93,7 @@ class ShardArchiveTest {
                 "a=b",
                 "%2e%2e%2f"
             })
+    @NeedsUnix("any character in a file name")
     void aNameOfAnyKindComesBack(String name) throws Exception {
         comesBack(name);
     }
@@ -222,6 +224,7 @@ class ShardArchiveTest {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void filesAndDirectoriesAreTheUsersAlone() throws Exception {
         TestArchive.of(file("d/e/a", 1)).extract(directory);
 
@@ -398,6 +401,7 @@ class ShardArchiveTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aDestinationThatIsALinkOrMissingIsRefused() throws Exception {
         Path real = Files.createDirectory(directory.resolve("real"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), real);

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -70,6 +71,7 @@ class DiskSyncTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkIsNotFollowed() throws Exception {
         Files.createSymbolicLink(directory.resolve("link"), Path.of(file("f")));
         try (DiskSync disk = new DiskSync(directory)) {

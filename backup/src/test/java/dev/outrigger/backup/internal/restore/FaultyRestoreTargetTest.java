@@ -16,6 +16,7 @@ import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,6 +206,7 @@ class FaultyRestoreTargetTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aStagingDirectoryThatIsALinkIsNotUsed() throws Exception {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         Files.writeString(elsewhere.resolve("precious"), "precious");

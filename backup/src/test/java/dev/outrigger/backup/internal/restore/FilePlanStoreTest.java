@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,7 @@ class FilePlanStoreTest {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void theFileContainsItsVersionAndIsPrivateToItsOwner() throws Exception {
         store.write(R1, PlanStore.ABSENT, bytes("{\"plan\":1}"));
         assertThat(file("r1.plan"))

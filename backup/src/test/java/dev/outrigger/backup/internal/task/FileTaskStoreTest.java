@@ -11,6 +11,7 @@ import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.OtherProcess;
 import dev.outrigger.testing.Timeouts;
 import java.io.BufferedReader;
@@ -55,6 +56,7 @@ class FileTaskStoreTest {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void storedTasksAreAvailableAfterARestart() throws IOException {
         try (FileTaskStore store = FileTaskStore.open(directory())) {
             assertThat(store.put(task("one"))).isTrue();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationNotAllowedException;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
@@ -15,6 +16,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.text.IoCause;
 import java.io.EOFException;
 import java.io.File;
@@ -57,8 +59,8 @@ class DirectoryStoreTest extends ObjectStoreContract {
     protected ObjectStore open() throws IOException {
         Path real = temporary.toRealPath();
         return new DirectoryStore(
-                new FileLocation(real + "/node/backups"),
-                AllowedLocations.of(List.of(new FileLocation(real.toString()))));
+                (FileLocation) Location.parse(real + "/node/backups"),
+                AllowedLocations.of(List.of(Location.parse(real.toString()))));
     }
 
     /** Returns a store that sees the file of another machine only after it has revalidated the directory. */
@@ -66,7 +68,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
         Path file = Files.createDirectories(directory).resolve(NAME.value());
         Files.deleteIfExists(file);
         File atServer = Files.write(root.resolve("at-server"), HELLO).toFile();
-        FileLocation location = new FileLocation(directory.toString());
+        FileLocation location = (FileLocation) Location.parse(directory.toString());
         return new DirectoryStore(
                 location,
                 AllowedLocations.of(List.of(location)),
@@ -111,6 +113,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void filesAndDirectoriesAreForTheirOwnerOnly() throws IOException {
         store().putIfAbsent(NAME, HELLO);
         assertThat(mode(root.resolve("node"))).isEqualTo("rwx------");
@@ -178,6 +181,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkIsNotAnObjectAndIsNotFollowed() throws IOException {
         Path secret = Files.writeString(root.resolve("secret"), "not to be read");
         store().probe("node-1");
@@ -195,6 +199,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkWithoutATargetOccupiesItsName() throws IOException {
         store().probe("node-1");
         Files.createSymbolicLink(directory.resolve(NAME.value()), root.resolve("nothing"));
@@ -203,6 +208,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aLinkThatReplacesTheDirectoryIsRefusedAtTheNextUse(@TempDir Path elsewhere) throws IOException {
         store().putIfAbsent(NAME, HELLO);
         Files.move(directory, root.resolve("moved"));
@@ -249,10 +255,11 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void aFailureNamesItsPathAsTheLocationSpellsIt() throws IOException {
         Path real = Files.createDirectory(root.resolve("real")).toRealPath();
         Path link = Files.createSymbolicLink(root.resolve("link"), real);
-        FileLocation at = new FileLocation(link.toString());
+        FileLocation at = (FileLocation) Location.parse(link.toString());
         String temporary = real + "/.b1.json.0123456789abcdef.part";
 
         assertThat(DiskErrors.translate(new AccessDeniedException(real + "/b1.json"), DiskErrors.Access.READ, at))

@@ -3,6 +3,7 @@ package dev.outrigger.backup.store.file;
 import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.RequestRepeater;
@@ -30,7 +31,7 @@ public record LinkedObject(boolean exists, boolean isAcknowledged) {
      */
     public static LinkedObject write(boolean collected, boolean failing) throws IOException {
         Path directory = TestFiles.directoryInMemory("link").toRealPath();
-        FileLocation location = new FileLocation(directory.toString());
+        FileLocation location = (FileLocation) Location.parse(directory.toString());
         Path target = directory.resolve(NAME.value());
         TemporaryFile file = TemporaryFile.create(directory, NAME, () -> {
             if (collected) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -23,9 +24,9 @@ final class RacingWriter {
 
     public static void main(String[] arguments) throws IOException {
         String root = arguments[0];
-        FileLocation location = new FileLocation(root + "/node/backups");
+        FileLocation location = (FileLocation) Location.parse(root + "/node/backups");
         PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
-        try (ObjectStore store = new DirectoryStore(location, AllowedLocations.of(List.of(new FileLocation(root))))) {
+        try (ObjectStore store = new DirectoryStore(location, AllowedLocations.of(List.of(Location.parse(root))))) {
             out.println("ready");
             System.in.readAllBytes();
             for (int i = 0; i < Integer.parseInt(arguments[2]); i++) {

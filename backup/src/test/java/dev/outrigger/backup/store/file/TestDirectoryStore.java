@@ -2,6 +2,7 @@ package dev.outrigger.backup.store.file;
 
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class TestDirectoryStore {
 
     /** Opens a new store under a root, as another process would. The directory need not exist. */
     public static ObjectStore open(Path root) {
-        FileLocation location = new FileLocation(root + "/node/backups");
-        return new DirectoryStore(location, AllowedLocations.of(List.of(new FileLocation(root.toString()))));
+        FileLocation location = (FileLocation) Location.parse(root + "/node/backups");
+        return new DirectoryStore(location, AllowedLocations.of(List.of(Location.parse(root.toString()))));
     }
 }

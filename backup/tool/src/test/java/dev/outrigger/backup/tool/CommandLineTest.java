@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,6 +36,7 @@ class CommandLineTest extends ToolTestBase {
                 "file://HOME/my%20%231%25//",
                 "link/../../my #1%"
             })
+    @NeedsUnix("symbolic links")
     void aLocationIsTypedInManyWays(String typed) throws Exception {
         new TestBackups(home.resolve("my #1%")).backup("b1");
         Files.createSymbolicLink(home.resolve("link"), Files.createDirectory(home.resolve("backups/deep")));

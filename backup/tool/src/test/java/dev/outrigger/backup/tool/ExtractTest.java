@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 class ExtractTest extends ToolTestBase {
 
     @Test
+    @NeedsUnix("file modes")
     void aBackupATableAShardAndAFileAreExtracted() throws Exception {
         backups.small("b1");
 
@@ -46,7 +48,9 @@ class ExtractTest extends ToolTestBase {
         backups.small("b1");
 
         assertThat(run("extract backups b1 --to all").succeeded().out())
-                .contains(home + "/all/users/0\n", home + "/all/orders (with a subdirectory for each shard)\n");
+                .contains(
+                        home.resolve("all/users/0") + "\n",
+                        home.resolve("all/orders") + " (with a subdirectory for each shard)\n");
     }
 
     @Test
@@ -117,6 +121,7 @@ class ExtractTest extends ToolTestBase {
     }
 
     @Test
+    @NeedsUnix("a name that ends with a dot")
     void noNameOfATableLeavesTheDirectory() throws Exception {
         backups.backup(
                 "b1",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.File;
 import java.io.IOException;
@@ -28,6 +29,7 @@ class JarIT extends ToolTestBase {
 
     /** By way of a shell, since this JVM may be unable to name such files too. */
     @Test
+    @NeedsUnix("sh")
     void umlautsWorkWithoutALocaleAndNothingIsPrintedBesideTheResult() throws Exception {
         backups.small("b1");
         ProcessBuilder process = Run.java(home, "-jar", JAR);

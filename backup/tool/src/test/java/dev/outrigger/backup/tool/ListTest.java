@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.manifest.Deletion;
@@ -9,6 +10,7 @@ import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
@@ -114,7 +116,7 @@ class ListTest extends ToolTestBase {
         new TestBackups(home.resolve("backups/old/node-1")).small("real");
         Files.writeString(
                 Files.createDirectories(home.resolve("backups/other")).resolve("package-metadata.json"), "{}");
-        String below = "file://" + home + "/backups/old/node-1";
+        String below = fileUrl(home) + "/backups/old/node-1";
 
         assertThat(run("list backups --json").succeeded().json().optionalStrings("locations_below"))
                 .contains(List.of(below));
@@ -123,6 +125,7 @@ class ListTest extends ToolTestBase {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
     void theSearchBelowEndsAndSaysSo() throws Exception {
         Files.createSymbolicLink(home.resolve("backups/a"), backups.directory);
         Files.createSymbolicLink(home.resolve("backups/b"), backups.directory);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,6 +21,7 @@ class NoWritesTest extends ToolTestBase {
 
     /** Root can write to a read-only directory. But even a file that is removed at once changes the time of its directory. */
     @Test
+    @NeedsUnix("file modes")
     void noCommandChangesAReadOnlyDirectory() throws Exception {
         backups.small("b1");
         backups.small("bad");
@@ -45,6 +47,7 @@ class NoWritesTest extends ToolTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"backups", "backups/out", "backups/a/b", "x/../backups/out", "link/out"})
+    @NeedsUnix("symbolic links")
     void theTargetIsNeverInTheLocation(String target) throws Exception {
         backups.backup("b1");
         Files.createSymbolicLink(home.resolve("link"), backups.directory);
@@ -56,6 +59,7 @@ class NoWritesTest extends ToolTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"backups", "backups/out", "backups/a/b", "link/out"})
+    @NeedsUnix("symbolic links")
     void aRestoreIsNeverInTheLocation(String target) throws Exception {
         backups.backup("b1", backups.table("b1", "data", 1));
         Files.createSymbolicLink(home.resolve("link"), backups.directory);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class NodeVariablesTest extends ChoiceTestBase {
     }
 
     @Test
+    @NeedsUnix("the command restore")
     void keysComeFromTheVariablesAsANodeSpellsThem() throws Exception {
         signedAndEncrypted();
         variables.put(SIGNING, " \"wrong.key\"\n");
@@ -70,6 +72,7 @@ class NodeVariablesTest extends ChoiceTestBase {
     }
 
     @Test
+    @NeedsUnix("the command restore")
     void anUnsignedBackupNeedsTheVariableThatANodeNeeds() throws Exception {
         writeKeys();
         backup("b1");
@@ -85,6 +88,7 @@ class NodeVariablesTest extends ChoiceTestBase {
     }
 
     @Test
+    @NeedsUnix("the command restore")
     void anOptionReplacesAllVariablesOfItsKindEvenMalformedOnes() throws Exception {
         signedAndEncrypted();
         variables.put(SIGNING, "");
@@ -111,6 +115,7 @@ class NodeVariablesTest extends ChoiceTestBase {
     }
 
     @Test
+    @NeedsUnix("the command restore")
     void variablesOfTheHostAndOfKubernetesDoNoHarm() throws Exception {
         backup("b1");
         variables.put("OUTRIGGER_PORT", "tcp://10.0.0.1:8080");

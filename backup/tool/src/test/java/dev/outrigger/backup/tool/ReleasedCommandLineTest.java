@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.repository.FileState;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedFacts;
 import dev.outrigger.testing.TarArchives;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Scripts for each release of the tool still work: its options, exit codes and JSON fields are the same. */
+@NeedsUnix("the command restore")
 class ReleasedCommandLineTest extends ToolTestBase {
 
     private static final ReleasedFacts OPTIONS = new ReleasedFacts(

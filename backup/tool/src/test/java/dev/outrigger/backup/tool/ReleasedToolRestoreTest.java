@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The tool finishes the restores in the samples of {@link ToolSampleWriter}, and until then no node opens their tables. */
 @ParameterizedClass
 @MethodSource("origins")
+@NeedsUnix("DirectoryTables")
 class ReleasedToolRestoreTest {
 
     @TempDir

@@ -9,12 +9,14 @@ import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which backup {@code restore} takes without an id, and when it names candidates instead. */
+@NeedsUnix("the command restore")
 class RestoreChoiceTest extends ChoiceTestBase {
 
     @Test

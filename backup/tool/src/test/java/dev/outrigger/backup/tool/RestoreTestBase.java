@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** A working directory with the location {@code backups}, and the data directory {@code node/data}, which does not exist yet. */
+@NeedsUnix("DirectoryTables")
 abstract class RestoreTestBase extends ToolTestBase {
 
     static final String DATA = "node/data";

@@ -19,6 +19,11 @@ import java.util.function.Consumer;
 /** What a run of the tool has printed, and how it has ended. */
 record Run(int code, String out, String err) {
 
+    Run {
+        out = out.replace(System.lineSeparator(), "\n");
+        err = err.replace(System.lineSeparator(), "\n");
+    }
+
     static final Outages NO_RETRIES = new Outages(System::nanoTime, Duration.ZERO);
 
     /** Runs the tool in this process. The directory is the working directory and the home. */

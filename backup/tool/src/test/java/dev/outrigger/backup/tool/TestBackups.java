@@ -33,9 +33,11 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.testing.Systems;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -145,7 +147,7 @@ final class TestBackups {
 
     /** Stores what a node has found. */
     void record(Manifest backup, VerificationName.Outcome outcome, DamagedFile... damaged) throws IOException {
-        FileLocation location = new FileLocation(directory.toString());
+        FileLocation location = (FileLocation) Location.parse(directory.toString());
         new VerificationRecords(new DirectoryStore(location, AllowedLocations.of(List.of(location))))
                 .add(
                         new VerificationRecord(
@@ -172,7 +174,7 @@ final class TestBackups {
             return all.skip(1)
                     .filter(path -> !Files.isDirectory(path)
                             || Objects.requireNonNull(path.toFile().list()).length == 0)
-                    .map(path -> root.relativize(path).toString())
+                    .map(path -> Systems.withSlashes(root.relativize(path)))
                     .sorted()
                     .toList();
         }

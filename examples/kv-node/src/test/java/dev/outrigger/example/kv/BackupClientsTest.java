@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.example.kv.Curl.Answer;
@@ -188,10 +189,10 @@ final class BackupClientsTest {
                 "file:/etc",
                 "/etc",
                 "FILE:///%65tc",
-                "file://" + root + "/out",
-                "file://" + root + "/%6fut",
-                "file://" + root + "x",
-                "file://" + root + "#a",
+                fileUrl(root) + "/out",
+                fileUrl(root) + "/%6fut",
+                fileUrl(root) + "x",
+                fileUrl(root) + "#a",
                 "s3://other/p",
                 "s3://bucket/px")) {
             assertRefused(location, 403);

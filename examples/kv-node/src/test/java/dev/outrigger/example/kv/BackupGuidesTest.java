@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,6 +29,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.PageExample;
 import dev.outrigger.testing.Programs;
@@ -59,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of the guides about backups as they are printed, and checks what their pages promise. */
 @Tag("documents")
+@NeedsUnix("DirectoryTables, and forcing a directory to the disk")
 class BackupGuidesTest {
 
     private static final TableName TABLE = new TableName("to do/soon");
@@ -86,7 +89,7 @@ class BackupGuidesTest {
 
     @BeforeEach
     void createLocation() throws IOException {
-        location = "file://" + Files.createDirectory(directory.resolve("backups"));
+        location = fileUrl(Files.createDirectory(directory.resolve("backups")));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -123,7 +124,7 @@ class DescribedInputsTest {
                         LibrarySources.stub(BackupSource.class),
                         LibrarySources.stub(RestoreTarget.class),
                         directory.resolve("state"))
-                .root("file://" + Files.createDirectory(directory.resolve("backups")))
+                .root(fileUrl(Files.createDirectory(directory.resolve("backups"))))
                 .cluster(LibrarySources.stub(ShardPlacement.class), PeerAccess.of(PeerCredentials.none()))
                 .plans(LibrarySources.stub(PlanStore.class))
                 .writer("cluster")

@@ -1,5 +1,8 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
+
+import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +17,7 @@ record DirectoryLocation(Path directory) implements BackupLocation {
 
     @Override
     public String url() {
-        return "file://" + directory;
+        return fileUrl(directory);
     }
 
     @Override
@@ -35,7 +38,7 @@ record DirectoryLocation(Path directory) implements BackupLocation {
         try (Stream<Path> files = Files.walk(directory)) {
             SortedSet<String> names = new TreeSet<>();
             files.filter(file -> !file.equals(directory))
-                    .forEach(file -> names.add(directory.relativize(file).toString()));
+                    .forEach(file -> names.add(Systems.withSlashes(directory.relativize(file))));
             return names;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

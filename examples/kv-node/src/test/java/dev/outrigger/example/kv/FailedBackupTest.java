@@ -7,6 +7,7 @@ import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a real sidecar says after a restart about a backup that has failed. */
+@NeedsUnix("DirectoryTables")
 final class FailedBackupTest {
 
     private static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");

@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -16,11 +17,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Causes the faults of {@link FaultTable} on a running node, and repairs them as it says. */
 @Tag("latency")
 @Tag("slow")
+@EnabledOnOs(OS.LINUX) // It mounts a tmpfs.
 final class FaultsTest {
 
     @TempDir
@@ -115,7 +119,7 @@ final class FaultsTest {
     }
 
     private static String backup(String id) {
-        return "{\"backup_id\":\"" + id + "\",\"location\":\"file://" + data.resolve("backups") + "\"}";
+        return "{\"backup_id\":\"" + id + "\",\"location\":\"" + fileUrl(data.resolve("backups")) + "\"}";
     }
 
     @Test

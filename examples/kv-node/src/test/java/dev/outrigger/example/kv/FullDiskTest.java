@@ -14,10 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node on a small file system of its own, which only root can mount. */
 @Tag("slow")
+@EnabledOnOs(OS.LINUX) // It mounts a tmpfs.
 final class FullDiskTest {
 
     private static final int MEGABYTE = 1 << 20;

@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -48,7 +49,7 @@ class HostNamesTest {
     @BeforeEach
     void open() throws IOException {
         Path root = Files.createDirectory(directory.resolve("backups"));
-        backups = new NotesHost(directory).backups().root("file://" + root).open();
+        backups = new NotesHost(directory).backups().root(fileUrl(root)).open();
     }
 
     @AfterEach
@@ -99,7 +100,7 @@ class HostNamesTest {
         backups.close();
         backups = new NotesHost(directory)
                 .backups()
-                .root("file://" + directory.resolve("backups"))
+                .root(fileUrl(directory.resolve("backups")))
                 .waitForRestore()
                 .open();
         builder.install(backups).gate(ReadinessGate.opened("backup-wait-for-restore"));
@@ -113,7 +114,7 @@ class HostNamesTest {
     void aProblemOfTheLibraryHasTheOtherName() throws IOException {
         Path root = Files.writeString(directory.resolve("no-directory"), "");
         backups.close();
-        backups = new NotesHost(directory).backups().root("file://" + root).open();
+        backups = new NotesHost(directory).backups().root(fileUrl(root)).open();
         builder.check("backup-locations", CheckOptions.readiness(), HealthResult::healthy);
         try (OpsSidecar sidecar = builder.install(backups).start()) {
             AdminClient client = client(sidecar);

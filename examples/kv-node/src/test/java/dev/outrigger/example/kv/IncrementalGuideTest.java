@@ -10,6 +10,7 @@ import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.PageExample;
 import dev.outrigger.testing.Programs;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example of the guide to incremental backups, and the commands that recover them, as they are printed. */
 @Tag("documents")
+@NeedsUnix("DirectoryTables")
 class IncrementalGuideTest {
 
     private static final String GUIDE = "docs/guides/incremental.md";

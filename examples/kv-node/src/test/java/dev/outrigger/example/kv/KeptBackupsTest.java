@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -213,7 +214,7 @@ final class KeptBackupsTest {
     @Test
     void aClockThatWasWrongOnceNeitherStopsTheScheduleNorDeletesLaterBackups() throws Exception {
         Path data = Files.createDirectory(directory.resolve("clock"));
-        String location = "file://" + Files.createDirectory(directory.resolve("scheduled"));
+        String location = fileUrl(Files.createDirectory(directory.resolve("scheduled")));
         Switch.WRONG_CLOCK.on(data);
         try (NodeProcess node = launchScheduled(data, location)) {
             awaitBackups(node, location, 1, true);

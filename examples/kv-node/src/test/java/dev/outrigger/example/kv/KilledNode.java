@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ final class KilledNode implements AutoCloseable {
         }
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> !file.equals(directory))
-                    .map(file -> data.relativize(file).toString())
+                    .map(file -> Systems.withSlashes(data.relativize(file)))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -13,6 +13,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pod loses its volume again and again. Its init container chooses among the backups, holds and records that real nodes have left. */
 @Tag("slow")
+@NeedsUnix("DirectoryTables")
 class LostVolumesTest {
 
     private static final String WRITER = "shop-0";

@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -119,7 +120,7 @@ final class NginxFileTest {
     }
 
     private String backup() {
-        return "{\"backup_id\":\"b" + ++backups + "\",\"location\":\"file://" + directory + "/data/backups\"}";
+        return "{\"backup_id\":\"b" + ++backups + "\",\"location\":\"" + fileUrl(directory) + "/data/backups\"}";
     }
 
     /** Returns the header and the body of a response. */

@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.Timeouts;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -74,7 +75,7 @@ final class NodeProcess implements AutoCloseable {
 
     /** Starts a node in the POSIX locale, as systemd and many containers do, without waiting for it. */
     static NodeProcess launchWithoutLocale(Path directory, String... options) {
-        List<String> command = new ArrayList<>(List.of("env", "LC_ALL=C"));
+        List<String> command = new ArrayList<>(List.of(Programs.path("env"), "LC_ALL=C"));
         command.addAll(command(KvNode.class, directory, List.of(), List.of(options)));
         return new NodeProcess(Running.start(directory, "node", command));
     }
@@ -86,7 +87,7 @@ final class NodeProcess implements AutoCloseable {
 
     /** @param machine further options of the JVM */
     static NodeProcess startWith(Path directory, List<String> machine, List<String> environment) {
-        List<String> command = new ArrayList<>(List.of("env"));
+        List<String> command = new ArrayList<>(List.of(Programs.path("env")));
         command.addAll(environment);
         command.addAll(command(KvNode.class, directory, machine, List.of()));
         return new NodeProcess(Running.start(directory, "node", command)).awaitReadiness();

@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -220,7 +221,7 @@ class NodeTest {
                 "OUTRIGGER_TOKEN_FILE",
                 tokens.toString(),
                 "OUTRIGGER_BACKUP_ROOTS",
-                "file://" + directory));
+                fileUrl(directory)));
         Options options = Options.parse(
                 settings, "--port=0", "--ops-port=1", "--backup-minutes=60", "--data=" + directory.resolve("data"));
         try (Node node = new Node(options)) {

@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import static dev.outrigger.testing.RecoveryDrill.content;
 import static dev.outrigger.testing.RecoveryDrill.fill;
+import static dev.outrigger.testing.Systems.fileUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -125,7 +126,7 @@ class ObjectLockDrillTest {
 
         guide.follow("Copy the past");
         guide.follow("Verify the copy");
-        String copy = "file://" + directory.resolve("recovered");
+        String copy = fileUrl(directory.resolve("recovered"));
         List<String> withIdentity = new ArrayList<>(oldKeys);
         withIdentity.add("--backup-identity-file=" + directory.resolve("old/key.txt"));
         try (NodeProcess node = start("replacement", copy, NEW_NODE, withIdentity)) {

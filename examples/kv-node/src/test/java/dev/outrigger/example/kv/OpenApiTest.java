@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -144,7 +145,7 @@ final class OpenApiTest {
     }
 
     private String location() {
-        return "file://" + directory.resolve("data").resolve("backups");
+        return fileUrl(directory.resolve("data").resolve("backups"));
     }
 
     private String jobId() throws Exception {

@@ -3,6 +3,7 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.testing.NeedsUnix;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ class OptionsTest {
     }
 
     @Test
+    @NeedsUnix("absolute paths without a drive")
     void bothSpellingsAreRead() throws UsageException {
         assertThat(Options.parse(
                         "--port",
@@ -118,6 +120,7 @@ class OptionsTest {
                 "--backup-root | /100%20 | file:///100%2520",
                 "--backup-root | S3://bucket/b/ | s3://bucket/b",
             })
+    @NeedsUnix("absolute paths without a drive")
     void aValueIsReadAsPeopleWriteIt(String option, String typed, String plain) throws UsageException {
         assertThat(Options.parse(option, typed)).isEqualTo(Options.parse(option, plain));
     }

@@ -10,6 +10,7 @@ import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node tells an operator who wants lost data back. Each start has a new disk. */
+@NeedsUnix("DirectoryTables")
 class RecoveryAnswersTest {
 
     private static final String LOST = "This node may have lost its data";

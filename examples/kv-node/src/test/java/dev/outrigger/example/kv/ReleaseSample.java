@@ -1,9 +1,11 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.testing.Releases;
+import dev.outrigger.testing.Systems;
 import dev.outrigger.testing.TarArchives;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +74,7 @@ record ReleaseSample(Path root, String host) {
     /** Copies what today's code has stored to the next release, with the locations that {@link #unpack} expects. */
     void saveAsNext() throws IOException {
         ReleaseSample next = new ReleaseSample(Releases.nextSample(host), host);
-        UnaryOperator<String> withoutRoot = document -> document.replace("file://" + root + "/var/", "file:///var/");
+        UnaryOperator<String> withoutRoot = document -> document.replace(fileUrl(root) + "/var/", "file:///var/");
         try (Stream<Path> all = Files.walk(root.resolve("var"))) {
             for (Path file : all.toList()) {
                 Path copy = Files.copy(file, next.root.resolve(root.relativize(file)));
@@ -97,7 +99,7 @@ record ReleaseSample(Path root, String host) {
     }
 
     String location() {
-        return "file://" + backups();
+        return fileUrl(backups());
     }
 
     /** Copies the records of jobs from a directory to the state directory. */
@@ -115,7 +117,7 @@ record ReleaseSample(Path root, String host) {
     }
 
     String relocate(String document) {
-        return document.replace("file:///var/", "file://" + root + "/var/");
+        return document.replace("file:///var/", fileUrl(root) + "/var/");
     }
 
     List<Path> plans() throws IOException {
@@ -144,7 +146,7 @@ record ReleaseSample(Path root, String host) {
         StringBuilder lines = new StringBuilder();
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                String name = directory.relativize(file).toString();
+                String name = Systems.withSlashes(directory.relativize(file));
                 if (!name.contains(".outrigger")) {
                     lines.append(sha256(Files.readAllBytes(file)) + "  " + prefix + name + "\n");
                 }

@@ -21,6 +21,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
 import java.net.URI;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The samples in {@code calendar-shop.tar.gz}, which a host has written with 0.4.0 and {@link DirectoryTables#oneTable}. */
+@NeedsUnix("DirectoryTables")
 final class ReleasedCalendarShopTest {
 
     private static final Path ARCHIVE = Releases.DIRECTORY.resolve("959f1246/calendar-shop.tar.gz");

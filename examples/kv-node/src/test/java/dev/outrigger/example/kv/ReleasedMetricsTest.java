@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -85,7 +86,7 @@ final class ReleasedMetricsTest {
     /** Scrapes a node with all features but TLS, after the events without which some metrics have no series. */
     private static String scrapeNode(Path directory) throws Exception {
         Path backups = Files.createDirectory(directory.resolve("backups"));
-        String at = "\"location\":\"file://" + backups + "\"";
+        String at = "\"location\":\"" + fileUrl(backups) + "\"";
         try (Node node = new Node(Options.parse(
                 "--port=0",
                 "--ops-port=0",

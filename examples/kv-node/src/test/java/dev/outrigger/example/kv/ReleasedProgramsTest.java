@@ -4,6 +4,7 @@ import static dev.outrigger.health.CheckOptions.liveness;
 import static dev.outrigger.health.CheckOptions.readiness;
 import static dev.outrigger.health.HealthResult.healthy;
 import static dev.outrigger.health.HealthResult.unhealthy;
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -75,7 +76,7 @@ final class ReleasedProgramsTest {
         try (S3Proxy server = S3Proxy.start();
                 Backups backups = new NotesHost(directory)
                         .backups()
-                        .root("file://" + directory.resolve("backups"))
+                        .root(fileUrl(directory.resolve("backups")))
                         .root("s3://backups/node-1")
                         .s3(S3Settings.builder()
                                 .endpoint(server.endpoint())

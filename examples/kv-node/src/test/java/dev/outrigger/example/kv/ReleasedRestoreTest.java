@@ -132,11 +132,14 @@ final class ReleasedRestoreTest {
 
     /** Checks that a file is named, also after a restart, until it is deleted. The node takes traffic meanwhile. */
     private void assertCheckNames(Path file) throws IOException {
+        String inJson = file.toString().replace("\\", "\\\\");
         for (int start = 0; start < 2; start++) {
             start();
             await().untilAsserted(() -> assertThat(admin.get(CHECK).body())
                     .contains(
-                            "\"unhealthy\"", "Its plan cannot be read: " + file + ".\"", "request the restore again"));
+                            "\"unhealthy\"",
+                            "Its plan cannot be read: " + inJson + ".\"",
+                            "request the restore again"));
             await().until(sidecar::isReady);
             assertThat(admin.get("/api/v1/status").body()).contains("Not well: backup-state");
         }

@@ -13,6 +13,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.secrets.SecretValue;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The six samples in {@code series.tar.gz}, which a host named shop has written with {@link DirectoryTables}. */
+@NeedsUnix("DirectoryTables")
 final class ReleasedShopTest {
 
     private static final String MONDAY = "24183e7eef98942c7fbfe6abe39568c9e6ff5312c7e32d3fa5fc0923356d01b6";

@@ -3,6 +3,7 @@ package dev.outrigger.example.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.Systems;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -134,6 +135,7 @@ final class RouteWalkTest {
 
     @Test
     void everyRouteAnswersEverybodyAsItShould() {
+        Systems.assumeLinux("a second loopback address");
         assertThat(calls).hasSizeGreaterThan(40).anyMatch(Call::writes);
         assertThat(calls).extracting(Call::path).containsAll(PROBES);
         SoftAssertions all = new SoftAssertions();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.secrets.SecretStoreException;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.URI;
@@ -57,6 +58,7 @@ class SecretsTest {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void aSecretOutlivesTheNode() throws Exception {
         try (Node node = new Node(options())) {
             assertThat(put(node.start(), KEY, CANARY).statusCode()).isEqualTo(200);

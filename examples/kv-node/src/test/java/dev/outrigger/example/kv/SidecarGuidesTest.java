@@ -42,6 +42,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -143,6 +145,7 @@ final class SidecarGuidesTest {
 
     @Test
     @Tag("slow")
+    @EnabledOnOs(OS.LINUX) // It has a Unix domain socket and runs curl.
     void eachListenerServesItsClients() throws Exception {
         run(commands("security", 0) + commands("security", CERTIFICATES, 0));
         try (PageExample page = compile("security")) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.RecoveryDrill;
 import java.io.File;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Loses the disk of a node twice, and follows the guide to disaster recovery to restore it with the backup tool. */
 @Tag("slow")
+@NeedsUnix("DirectoryTables")
 class StoppedNodeDrillTest {
 
     @TempDir

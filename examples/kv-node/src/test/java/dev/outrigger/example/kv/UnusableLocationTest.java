@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the status of a real node says about a location that cannot take a backup, although nobody has requested one. */
@@ -45,6 +47,7 @@ final class UnusableLocationTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX) // It mounts a tmpfs.
     void aReadOnlyDirectory() throws IOException {
         String root = Files.createDirectory(directory.resolve("backups")).toString();
         assumeTrue(

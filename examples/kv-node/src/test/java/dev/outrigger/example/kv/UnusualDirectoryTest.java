@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -33,7 +34,7 @@ final class UnusualDirectoryTest {
     @Test
     void aNodeStartsBacksUpAndRestoresThere() {
         try (NodeProcess node = NodeProcess.start(home)) {
-            roundTrip(node, "file://" + home + "/data/backups");
+            roundTrip(node, fileUrl(home) + "/data/backups");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.example.raft;
 
+import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -30,6 +31,7 @@ final class Links implements AutoCloseable {
      * @param ports the ports of each node that other nodes connect to
      */
     Links(Path directory, Map<String, List<Integer>> ports) {
+        Systems.assumeLinux("further loopback addresses");
         this.directory = directory;
         this.names = List.copyOf(new TreeMap<>(ports).keySet());
         for (String from : names) {

@@ -11,6 +11,7 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.testing.NeedsUnix;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -175,6 +176,7 @@ final class AuditLogTest {
     }
 
     @Test
+    @NeedsUnix("connections that are reset")
     void aWriteDoesNotStartAfterTheClientHasDisconnected() {
         log.beforeAppend(this::hold);
         server.fillLog();
@@ -195,6 +197,7 @@ final class AuditLogTest {
 
     @ParameterizedTest
     @CsvSource({"256, 64, write-me", "256, 64, wrong", "8, 2, write-me"})
+    @NeedsUnix("connections that are reset")
     void onlySomeWritesWaitForAFullLogAlsoIfTheirClientsLeave(int maxConnections, int waiting, String token) {
         try (TestServer limited = TestServer.withMaxConnections(
                 maxConnections,

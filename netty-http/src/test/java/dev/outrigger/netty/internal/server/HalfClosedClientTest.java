@@ -32,7 +32,9 @@ final class HalfClosedClientTest {
     @AfterEach
     void close() {
         held.countDown();
-        server.close();
+        if (server != null) { // Only Linux has epoll.
+            server.close();
+        }
     }
 
     private void start(EventTransport transport) {

@@ -2,6 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.outrigger.testing.Systems;
 import dev.outrigger.testing.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,6 +32,9 @@ public final class RawClient implements AutoCloseable {
 
     /** Connects from a given address of this machine. */
     public static RawClient from(String source, InetSocketAddress address) {
+        if (source.startsWith("127.") && !source.equals("127.0.0.1")) {
+            Systems.assumeLinux("a second loopback address");
+        }
         try {
             Socket socket = new Socket();
             socket.bind(new InetSocketAddress(source, 0));
@@ -114,6 +118,7 @@ public final class RawClient implements AutoCloseable {
 
     /** Returns whether the connection ends with a reset, after any number of bytes. */
     public boolean seesReset() {
+        assumeResets();
         try {
             socket.getInputStream().readAllBytes();
             return false;
@@ -137,12 +142,18 @@ public final class RawClient implements AutoCloseable {
 
     /** Resets the connection, as HAProxy does after a health check. */
     public void reset() {
+        assumeResets();
         try {
             socket.setSoLinger(true, 0);
             socket.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Wine closes a connection in order instead, and only Wine stands for Windows in our tests. */
+    private static void assumeResets() {
+        Systems.assumeUnix("connections that are reset");
     }
 
     @Override

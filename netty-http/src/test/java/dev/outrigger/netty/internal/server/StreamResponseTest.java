@@ -8,6 +8,7 @@ import dev.outrigger.http.Lane;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Random;
@@ -217,6 +218,7 @@ final class StreamResponseTest {
     }
 
     @Test
+    @NeedsUnix("connections that are reset")
     void aDisconnectWhileAPieceIsReadClosesTheBodyAfterwards() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch proceed = new CountDownLatch(1);

@@ -20,6 +20,7 @@ import dev.outrigger.netty.internal.dispatch.Dispatcher;
 import dev.outrigger.netty.internal.dispatch.EndpointTable;
 import dev.outrigger.netty.internal.http1.RequestIds;
 import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.testing.Systems;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SingleThreadEventLoop;
@@ -81,6 +82,9 @@ public final class TestServer implements AutoCloseable {
             Optional<TlsSource> tls,
             int maxConnections,
             List<Route> routes) {
+        if (transport == EventTransport.EPOLL) {
+            Systems.assumeLinux("epoll");
+        }
         RequestMetrics metrics = new RequestMetrics(
                 "test", Stream.of(Method.values()).map(Method::label).toList());
         RouteTable table = RouteTable.of("", routes);

@@ -13,6 +13,7 @@ import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -395,6 +396,7 @@ class StoreBackupsTest {
     }
 
     @Test
+    @NeedsUnix("file modes")
     void aStagingPlaceIsItsUsersAlone() throws Exception {
         RestoreId restore = new RestoreId("r1");
         TableName odd = new TableName("a/b é+");
