@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ class WithoutTemporaryDirectoryTest {
 
     /** Runs in a process of its own: makes a backup, and fails if that does. */
     public static void main(String[] directories) {
-        String state = new WithoutAwsSdkTest.Backup(Path.of(directories[0])).apply(directories[1]);
+        String state = new WithoutAwsSdkTest.Backup(Path.of(directories[0])).apply(fileUrl(Path.of(directories[1])));
         assertThat(state).isEqualTo("completed");
     }
 

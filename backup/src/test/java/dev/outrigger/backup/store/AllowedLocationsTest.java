@@ -59,6 +59,7 @@ class AllowedLocationsTest {
     }
 
     @Test
+    @NeedsUnix("paths with slashes")
     void aRefusalNamesTheLocationAndTheRoots() {
         assertThatThrownBy(() -> roots.check(Location.parse("s3://others/x/")))
                 .hasMessage(

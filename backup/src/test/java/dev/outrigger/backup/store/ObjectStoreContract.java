@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -210,6 +211,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("any character in a file name")
     void namesMayHaveAnyVisibleCharacterAndTheirFullLength() throws Exception {
         List<ObjectName> names = new ArrayList<>();
         names.add(new ObjectName("x".repeat(233)));
@@ -269,6 +271,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("deleting an open file")
     void unfinishedWritesAreFoundByThePrefixOfTheirName() throws Exception {
         byte[] large = content(9 * 1024 * 1024);
         // Closed after a failure too, since nobody else could remove uploads that the store does not list.
@@ -304,6 +307,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("replacing an open file")
     void readersSeeTheOldContentOrTheNew() throws Exception {
         byte[] old = "o".repeat(200_000).getBytes(UTF_8);
         byte[] fresh = "fresh".repeat(100_000).getBytes(UTF_8);

@@ -27,6 +27,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -271,6 +273,7 @@ class SkippedFilesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @EnabledOnOs(OS.LINUX) // Only Linux tells which files are open.
     void theJobGivesEachReasonForReadingEverythingOnceAlsoForAMember(boolean isMember) throws Exception {
         node.isMember = isMember;
         tables.add("t", 1, "c", 600);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.TestFiles;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -98,6 +99,7 @@ class SyncingOutputStreamTest {
     }
 
     @Test
+    @NeedsUnix("paths with slashes")
     void aFileIsLostAfterOneFailure() throws Exception {
         writeMib(32);
         disk.failOnce();

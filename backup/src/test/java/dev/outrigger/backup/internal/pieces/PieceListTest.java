@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +73,7 @@ class PieceListTest {
     }
 
     @Test
+    @NeedsUnix("files without a name")
     void aLongBaseIsSearchedInAFileThatHasNoName(@TempDir Path directory) throws Exception {
         String text = IntStream.range(0, 2_000)
                 .mapToObj(i -> new String(piece(i).line(), US_ASCII))

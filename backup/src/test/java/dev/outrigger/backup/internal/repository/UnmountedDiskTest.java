@@ -18,6 +18,7 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.Resumable;
 import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -196,6 +197,7 @@ class UnmountedDiskTest {
     }
 
     @Test
+    @NeedsUnix("replacing an open file")
     void aFileIsOpenedAgainAtTheSameByteUnlessItWasReplaced() throws IOException {
         plain.putIfAbsent(FILE, CONTENT);
         try (InputStream in = plain.read(FILE).orElseThrow()) {

@@ -151,6 +151,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("forcing a directory to the disk")
     void anObjectThatOthersCanSeeStaysIfItsWriteFails() throws IOException {
         assertThat(LinkedObject.write(false, true)).isEqualTo(new LinkedObject(true, false));
     }
@@ -168,6 +169,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("deleting an open file")
     void aProbeRemovesTheLeftoversOfAnEarlierProbeOfItsOwner() throws Exception {
         ObjectName left = new StoreProbe(store(), "node-1").newName();
         ObjectName anothers = new StoreProbe(store(), "node-2").newName();
@@ -244,6 +246,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    @NeedsUnix("inodes")
     void aFileThatIsChangedOrReplacedHasAnotherVersion() throws IOException {
         StoredObject before = store().putIfAbsent(NAME, HELLO);
         Path file = directory.resolve(NAME.value());
@@ -281,6 +284,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
 
     /** The system refuses a link to a directory with the error of a file system without hard links. */
     @Test
+    @NeedsUnix("its error for a link that fails")
     void aFileSystemWithoutHardLinksIsRecognized() throws Exception {
         Path directory = Files.createDirectory(root.resolve("without-links"));
         try (TemporaryFile file = TemporaryFile.create(directory, NAME);
