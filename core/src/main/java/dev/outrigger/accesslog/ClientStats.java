@@ -21,7 +21,6 @@ public final class ClientStats {
     /** By the index of the route; created at the first request. */
     private final AtomicReferenceArray<@Nullable RequestStats> byRoute;
 
-    final String id;
     private final Object address;
     private final byte[] userAgent;
     private final @Nullable String principal;
@@ -38,7 +37,11 @@ public final class ClientStats {
         this.principal = principal;
         this.hash = hash;
         this.byRoute = new AtomicReferenceArray<>(routes);
-        this.id = UUID.nameUUIDFromBytes(
+    }
+
+    /** Computed by the reader, so that the event loop needs no hash function. */
+    String id() {
+        return UUID.nameUUIDFromBytes(
                         (address + "\n" + new String(userAgent, ISO_8859_1) + "\n" + principal).getBytes(UTF_8))
                 .toString();
     }
@@ -84,7 +87,7 @@ public final class ClientStats {
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClientReport(
-                        id,
+                        id(),
                         address.toString(),
                         Optional.of(new String(userAgent, ISO_8859_1)).filter(name -> !name.isEmpty()),
                         Optional.ofNullable(principal),

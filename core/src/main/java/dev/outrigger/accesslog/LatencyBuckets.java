@@ -4,7 +4,7 @@ package dev.outrigger.accesslog;
  * The buckets of a latency histogram: 49 buckets from 8 µs to 137 s, two for each power of two. This is precise enough to find slow
  * requests, and small enough to be stored for each client and route.
  */
-final class LatencyBuckets {
+public final class LatencyBuckets {
 
     /** The number of buckets. */
     static final int BUCKETS = 49;

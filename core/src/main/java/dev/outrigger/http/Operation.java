@@ -2,6 +2,7 @@ package dev.outrigger.http;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.concurrent.Lazy;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.schema.Schema;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The parameters and responses of a route, for the generated OpenAPI document. The server does not enforce them. Immutable: each
@@ -28,12 +30,7 @@ public final class Operation {
     public static final Operation UNDESCRIBED =
             new Operation("host", "", List.of(), Map.of(), Optional.empty(), List.of());
 
-    private final String tag;
-    private final String details;
-    private final List<Parameter> parameters;
-    private final Map<String, JsonSchema> path;
-    private final Optional<JsonSchema> body;
-    private final List<ResponseSpec> responses;
+    private final Supplier<Parts> parts;
 
     private Operation(
             String tag,
@@ -42,13 +39,28 @@ public final class Operation {
             Map<String, JsonSchema> path,
             Optional<JsonSchema> body,
             List<ResponseSpec> responses) {
-        this.tag = requireNonNull(tag, "tag");
-        this.details = requireNonNull(details, "details");
-        this.parameters = List.copyOf(parameters);
-        this.path = Map.copyOf(path);
-        this.body = body;
-        this.responses = List.copyOf(responses);
+        Parts known = new Parts(
+                requireNonNull(tag, "tag"),
+                requireNonNull(details, "details"),
+                List.copyOf(parameters),
+                Map.copyOf(path),
+                body,
+                List.copyOf(responses));
+        this.parts = () -> known;
     }
+
+    /** Stands for an operation that is created when this one is first read. */
+    Operation(Supplier<Operation> later) {
+        this.parts = new Lazy<>(() -> later.get().parts.get());
+    }
+
+    private record Parts(
+            String tag,
+            String details,
+            List<Parameter> parameters,
+            Map<String, JsonSchema> path,
+            Optional<JsonSchema> body,
+            List<ResponseSpec> responses) {}
 
     /** The location of a parameter in a request. Path parameters come from the {@link PathTemplate} instead. */
     public enum ParameterLocation {
@@ -108,7 +120,7 @@ public final class Operation {
 
     /** Sets a description that is longer than the summary of the route. Default: empty. */
     public Operation details(String newDetails) {
-        return new Operation(tag, newDetails, parameters, path, body, responses);
+        return new Operation(tag(), newDetails, parameters(), parts.get().path, body(), responses());
     }
 
     /** Adds an optional query parameter. */
@@ -127,21 +139,21 @@ public final class Operation {
     }
 
     private Operation with(Parameter parameter) {
-        List<Parameter> more = new ArrayList<>(parameters);
+        List<Parameter> more = new ArrayList<>(parameters());
         more.add(parameter);
-        return new Operation(tag, details, more, path, body, responses);
+        return new Operation(tag(), details(), more, parts.get().path, body(), responses());
     }
 
     /** Sets the schema of a path parameter. Default: a string. */
     public Operation path(String name, JsonSchema schema) {
-        Map<String, JsonSchema> more = new LinkedHashMap<>(path);
+        Map<String, JsonSchema> more = new LinkedHashMap<>(parts.get().path);
         more.put(name, schema);
-        return new Operation(tag, details, parameters, more, body, responses);
+        return new Operation(tag(), details(), parameters(), more, body(), responses());
     }
 
     /** Sets the schema of the required JSON body. Default: no body. */
     public Operation requestBody(JsonSchema json) {
-        return new Operation(tag, details, parameters, path, Optional.of(json), responses);
+        return new Operation(tag(), details(), parameters(), parts.get().path, Optional.of(json), responses());
     }
 
     /** Adds a response, or another media type to the response with that status. */
@@ -206,7 +218,7 @@ public final class Operation {
     private Operation with(ResponseSpec added) {
         List<ResponseSpec> more = new ArrayList<>();
         ResponseSpec merged = added;
-        for (ResponseSpec known : responses) {
+        for (ResponseSpec known : responses()) {
             if (known.status() == added.status()) {
                 Map<String, JsonSchema> contents = new LinkedHashMap<>(known.contents());
                 contents.putAll(added.contents());
@@ -216,36 +228,36 @@ public final class Operation {
             }
         }
         more.add(merged);
-        return new Operation(tag, details, parameters, path, body, more);
+        return new Operation(tag(), details(), parameters(), parts.get().path, body(), more);
     }
 
     /** Returns the section of the OpenAPI document. */
     public String tag() {
-        return tag;
+        return parts.get().tag;
     }
 
     /** Returns the long description; empty if there is none. */
     public String details() {
-        return details;
+        return parts.get().details;
     }
 
     /** Returns the parameters, without those of the path. */
     public List<Parameter> parameters() {
-        return parameters;
+        return parts.get().parameters;
     }
 
     /** Returns the schema of a path parameter. */
     public JsonSchema pathParameter(String name) {
-        return path.getOrDefault(name, JsonSchema.string());
+        return parts.get().path.getOrDefault(name, JsonSchema.string());
     }
 
     /** Returns the schema of the required JSON body. */
     public Optional<JsonSchema> body() {
-        return body;
+        return parts.get().body;
     }
 
     /** Returns the responses; none for a route without a description. */
     public List<ResponseSpec> responses() {
-        return responses;
+        return parts.get().responses;
     }
 }

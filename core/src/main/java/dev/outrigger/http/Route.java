@@ -2,6 +2,8 @@ package dev.outrigger.http;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.function.Supplier;
+
 /**
  * A route: the handler for one method and one path.
  *
@@ -105,6 +107,19 @@ public record Route(
          */
         public Builder describedBy(Operation operation) {
             return new Builder(method, path, access, lane, summary, operation);
+        }
+
+        /**
+         * Describes the route as {@link #describedBy(Operation)} does, but creates the description only when it is
+         * first read, so that it does not delay the start.
+         *
+         * <p>Default: {@link Operation#UNDESCRIBED}.
+         *
+         * @param operation called on the thread that reads the description. If it throws, the request for the OpenAPI
+         *     document fails, and the next one calls it again
+         */
+        public Builder describedBy(Supplier<Operation> operation) {
+            return describedBy(new Operation(requireNonNull(operation, "operation")));
         }
 
         /**

@@ -20,12 +20,6 @@ public final class LibraryNames {
     /** The field of the status that lists what has given way. */
     public static final String FIELD = "renamed";
 
-    /** The schema of {@link #FIELD}. */
-    public static final JsonSchema SCHEMA = JsonSchema.listOf(JsonSchema.object()
-            .field("kind", JsonSchema.enumOf(NameKind.values(), NameKind::label))
-            .field("from", JsonSchema.string())
-            .field("to", JsonSchema.string()));
-
     private static final Log LOG = Log.of("outrigger.sidecar");
     private static final String MARK = "outrigger";
 
@@ -139,5 +133,13 @@ public final class LibraryNames {
 
     private static String route(String method, String path) {
         return method + " " + path;
+    }
+
+    /** The schema of {@link #FIELD}. */
+    public static JsonSchema schema() {
+        return JsonSchema.listOf(JsonSchema.object()
+                .field("kind", JsonSchema.enumOf(NameKind.values(), NameKind::label))
+                .field("from", JsonSchema.string())
+                .field("to", JsonSchema.string()));
     }
 }

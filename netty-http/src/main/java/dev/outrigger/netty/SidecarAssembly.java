@@ -9,10 +9,12 @@ import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
+import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.http.internal.RouteClashes;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.log.LogQueue;
@@ -65,6 +67,7 @@ import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.ops.internal.LibraryContext;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.ops.scrape.MetricsRoute;
+import dev.outrigger.secrets.SecretStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -167,11 +170,15 @@ final class SidecarAssembly {
                 workerPools.of(Lane.OPS),
                 names,
                 config.backupSettings());
-        config.certificateCheck.observe(
-                this::certificateStart,
-                this::certificateExpiry,
-                () -> tlsSources.stream().anyMatch(TlsSource::isStale),
-                config.wallClock);
+        if (config.certificateCheck.isPresent()) {
+            config.certificateCheck
+                    .get()
+                    .observe(
+                            this::certificateStart,
+                            this::certificateExpiry,
+                            () -> tlsSources.stream().anyMatch(TlsSource::isStale),
+                            config.wallClock);
+        }
         HealthRoutes health =
                 HealthRoutes.of(config.nodeId, monitor, workerPools.of(Lane.OPS), scheduler, config.nanoTime);
         Optional<RunRecorder> runRecorder = config.runFileDirectory.flatMap(
@@ -187,13 +194,14 @@ final class SidecarAssembly {
     private OpsSidecar start(HealthRoutes health, SidecarContext context, Optional<RunRecorder> runRecorder) {
         List<ListenerConfig> listenerConfigs =
                 listenerConfigs(health, context, runRecorder.flatMap(RunRecorder::previous));
-        monitor.start(); // The first checks run while the event loop is still being opened.
+        // Both use the time in which the event loop is still being opened.
+        monitor.start();
+        FailureWarmUp.initialize(SidecarServer.classesOfARequest());
         SidecarServer server = SidecarServer.bind(listenerConfigs, listenerStart.channel(), health::tick);
         FileWatch fileWatch = new FileWatch(watchedFiles, FILE_INTERVAL);
         try {
             fileWatch.start();
             health.warmUp(); // After the bind, so that it does not delay the first response.
-            FailureWarmUp.initialize(SidecarServer.classesOfARequest());
             server.keepSpareDescriptors();
         } catch (RuntimeException | Error e) {
             fileWatch.close();
@@ -221,10 +229,9 @@ final class SidecarAssembly {
 
     private List<ListenerConfig> listenerConfigs(
             HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
-        RouteTable table = RouteTable.of(config.pathPrefix, routes(health, context, previousRun));
+        RouteTable table = createRouteTable(health, context, previousRun);
         config.access.validate(
                 table, listeners.stream().map(OpenListener::listener).toList());
-        routeTable.set(table);
         ClientTable clientTable = new ClientTable(RequestRecorder.templates(table));
         clients.set(clientTable);
         CachedClock clock = new CachedClock(config.nanoTime, config.wallClock);
@@ -254,6 +261,19 @@ final class SidecarAssembly {
         return listenerConfigs;
     }
 
+    private RouteTable createRouteTable(
+            HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
+        List<Route> hostRoutes = new ArrayList<>(config.routes);
+        List<Route> routes = routes(health, context, previousRun, hostRoutes);
+        List<Route> edited = edited(routes, hostRoutes);
+        RouteTable table = RouteTable.of(config.pathPrefix, edited);
+        routeTable.set(table);
+        if (!config.routeEditors.isEmpty()) {
+            LazyHandler.loadIfWrapped(routes, edited);
+        }
+        return table;
+    }
+
     private List<Route> edited(List<Route> routes, List<Route> hostRoutes) {
         if (config.routeEditors.isEmpty()) {
             return routes;
@@ -268,9 +288,9 @@ final class SidecarAssembly {
         return resolved;
     }
 
-    /** Returns all routes. Each one that the host has not added is the library's, and gives way unless its name is fixed. */
-    private List<Route> routes(HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
-        List<Route> hostRoutes = new ArrayList<>(config.routes);
+    /** Returns all routes, and completes the list of the host's. Each other one is the library's, and gives way unless its name is fixed. */
+    private List<Route> routes(
+            HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun, List<Route> hostRoutes) {
         List<Route> extensionRoutes = new ArrayList<>();
         for (Function<? super SidecarContext, ? extends List<Route>> factory : config.routeFactories) {
             List<Route> added = factory.apply(context);
@@ -293,7 +313,7 @@ final class SidecarAssembly {
         routes.add(RootRoute.of(config.nodeId, config.version, table, page, statusText(health, lines)));
         page.map(StatusPage::filesRoute).ifPresent(routes::add);
         routes.addAll(health.routes());
-        MetricsCollector collector = MetricsCollector.of(config.metricsPrefix, metrics(health, extensionMetrics));
+        Supplier<MetricsCollector> collector = collector(health, extensionMetrics);
         routes.add(MetricsRoute.of(
                 collector, workerPools.of(Lane.SCRAPE), scheduler, System::nanoTime, config.metricsFeatures));
         routes.addAll(cluster.routes());
@@ -312,24 +332,42 @@ final class SidecarAssembly {
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
         routes.add(OpenApiRoute.of(config.version, table, hostRoutes, config.access.securityRequirements()));
         routes.addAll(config.routes);
-        return edited(RouteClashes.resolve(routes, hostRoutes, names), hostRoutes);
+        return RouteClashes.resolve(routes, hostRoutes, names);
     }
 
-    private List<MetricsSource> metrics(HealthRoutes health, List<MetricsSource> extensionMetrics) {
+    /** Reads the settings and asks the host's sources for their names now. The sidecar's own sources wait for the first scrape. */
+    private Supplier<MetricsCollector> collector(HealthRoutes health, List<MetricsSource> extensionMetrics) {
         String prefix = config.metricsPrefix;
+        Optional<SecretStore> secrets = config.secrets;
+        long droppedEvents = LogQueue.dropped();
+        List<MetricsSource> added = new ArrayList<>(extensionMetrics);
+        added.addAll(config.metrics);
+        added.replaceAll(source -> MetricsSource.named(source.name(), source));
+        if (config.storage.isPresent()) {
+            added.add(StorageMetrics.of(prefix, config.storage.get()));
+        }
+        return () -> {
+            List<MetricsSource> sources = ownMetrics(prefix, health, secrets, droppedEvents);
+            sources.addAll(added);
+            return MetricsCollector.of(prefix, sources);
+        };
+    }
+
+    private List<MetricsSource> ownMetrics(
+            String prefix, HealthRoutes health, Optional<SecretStore> secrets, long droppedEvents) {
         List<MetricsSource> sources = new ArrayList<>();
         sources.add(requestMetrics);
         sources.add(HealthMetrics.of(prefix, health::report, cluster::hasLeaveFailed));
         sources.addAll(cluster.metrics());
-        if (config.secrets.isPresent()) {
+        if (secrets.isPresent()) {
             sources.add(MetricsSource.of(
                     "secrets",
                     List.of(MetricFamily.gauge(
                             prefix + "_secret_store_stale",
                             "1 if the secret store is unreadable and its last valid content is in use, otherwise 0.",
-                            () -> areSecretsStale() ? 1 : 0))));
+                            () -> secrets.get().isStale() ? 1 : 0))));
         }
-        sources.add(LogMetrics.of(prefix));
+        sources.add(LogMetrics.of(prefix, droppedEvents));
         if (!tlsSources.isEmpty()) {
             sources.add(MetricsSource.of(
                     "tls",
@@ -341,11 +379,6 @@ final class SidecarAssembly {
         }
         if (!watchedFiles.isEmpty()) {
             sources.add(FileMetrics.of(prefix, watchedFiles));
-        }
-        sources.addAll(extensionMetrics);
-        sources.addAll(config.metrics);
-        if (config.storage.isPresent()) {
-            sources.add(StorageMetrics.of(prefix, config.storage.get()));
         }
         return sources;
     }
@@ -387,13 +420,12 @@ final class SidecarAssembly {
         return routes;
     }
 
-    private StatusText statusText(HealthRoutes health, Map<String, Supplier<String>> lines) {
-        return new StatusText(
-                new StatusText.Node(config.nodeId, config.version, config.pathPrefix),
-                health::currentReport,
-                cluster::health,
-                cluster::hasLeaveFailed,
-                lines);
+    private Supplier<Handler> statusText(HealthRoutes health, Map<String, Supplier<String>> lines) {
+        StatusText.Node node = new StatusText.Node(config.nodeId, config.version, config.pathPrefix);
+        return () -> {
+            StatusRoute.loadClasses();
+            return new StatusText(node, health::currentReport, cluster::health, cluster::hasLeaveFailed, lines);
+        };
     }
 
     private Route statusRoute(

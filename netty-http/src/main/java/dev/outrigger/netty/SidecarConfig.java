@@ -71,7 +71,7 @@ final class SidecarConfig {
     final Set<MetricsFeature> metricsFeatures = EnumSet.noneOf(MetricsFeature.class);
     final List<Listener> listeners = new ArrayList<>();
     final List<Settings> operatorSettings = new ArrayList<>();
-    final CertificateCheck certificateCheck = new CertificateCheck();
+    Optional<CertificateCheck> certificateCheck = Optional.empty();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080);
     String version = "unknown";
     String pathPrefix = "";
@@ -155,9 +155,10 @@ final class SidecarConfig {
     }
 
     private void checkCertificates() {
-        if (access.tls.isEmpty()
-                && listeners.stream().allMatch(listener -> listener.tls().isEmpty())) {
-            health.libraryCheck(CertificateCheck.NAME, CertificateCheck.OPTIONS, certificateCheck);
+        if (certificateCheck.isEmpty()) {
+            CertificateCheck check = new CertificateCheck();
+            health.libraryCheck(CertificateCheck.NAME, CertificateCheck.OPTIONS, check);
+            certificateCheck = Optional.of(check);
         }
     }
 

@@ -61,6 +61,12 @@ class FewDescriptorsTest {
                         .startsWith("HTTP/1.1 200 OK");
             }
         }
+        for (String feature :
+                List.of("/", "/?verbose", "/page/main.js", "/api/v1/status", "/metrics", "/admin/clients")) {
+            assertThat(ask(RawClient.from("127.0.0.1", plain), feature))
+                    .as(feature)
+                    .startsWith("HTTP/1.1 200 OK");
+        }
         SSLSocketFactory tls = certificates.clientWithoutCertificate().getSocketFactory();
         assertThat(ask(new RawClient(tls.createSocket("127.0.0.1", Integer.parseInt(ports[1]))), "/livez"))
                 .startsWith("HTTP/1.1 200 OK");

@@ -29,7 +29,7 @@ public record MemberSummary(
 
     /** The schema of the document. */
     public static final JsonSchema SCHEMA = JsonSchema.object()
-            .field("health", OverallStatus.SCHEMA)
+            .field("health", OverallStatus.schema())
             .field("message", JsonSchema.string())
             .field("checks_pass", JsonSchema.bool())
             .field("shards", ShardSummary.SCHEMA.nullable())

@@ -13,9 +13,6 @@ public enum OverallStatus {
     UNKNOWN,
     HEALTHY;
 
-    /** The schema of the label. */
-    public static final JsonSchema SCHEMA = JsonSchema.enumOf(values());
-
     /** Returns the name in JSON. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
@@ -27,5 +24,10 @@ public enum OverallStatus {
                 .filter(status -> status.label().equals(label))
                 .findFirst()
                 .orElse(UNKNOWN);
+    }
+
+    /** The schema of the label. */
+    public static JsonSchema schema() {
+        return JsonSchema.enumOf(values());
     }
 }

@@ -24,8 +24,6 @@ public final class DryRunGuard implements Handler {
     /** The name of the query parameter and of the field. */
     public static final String DRY_RUN = "dry_run";
 
-    private static final JsonObject NO_FIELDS = JsonReader.object("{}".getBytes(UTF_8));
-
     private final Handler handler;
 
     private DryRunGuard(Handler handler) {
@@ -47,6 +45,7 @@ public final class DryRunGuard implements Handler {
     }
 
     private static Route protect(Route route) {
+        noFields(); // Initialises the parser while there is memory. A sidecar that only reads does not need it.
         return new Route(
                 route.method(),
                 route.path(),
@@ -82,15 +81,19 @@ public final class DryRunGuard implements Handler {
     public static JsonObject fields(Request request) {
         byte[] body = request.body();
         try {
-            return body.length == 0 ? NO_FIELDS : JsonReader.object(body);
+            return body.length == 0 ? noFields() : JsonReader.object(body);
         } catch (JsonFormatException e) {
             if (EditDistance.letters(new String(body, UTF_8)).contains("dryrun")) {
                 throw Problem.badRequest("The body seems to ask for a dry run, so nothing was done."
                                 + " Cannot read the body as " + e.getMessage() + ". Send one valid JSON object.")
                         .asException();
             }
-            return NO_FIELDS;
+            return noFields();
         }
+    }
+
+    private static JsonObject noFields() {
+        return JsonReader.object("{}".getBytes(UTF_8));
     }
 
     /** Returns all values of a name in the query and in the body. A field that is neither a text nor a truth value is an empty text. */

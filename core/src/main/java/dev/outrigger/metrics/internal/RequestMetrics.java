@@ -1,11 +1,13 @@
 package dev.outrigger.metrics.internal;
 
+import dev.outrigger.concurrent.Lazy;
 import dev.outrigger.metrics.BucketBounds;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.metrics.SampleWriter;
+import dev.outrigger.metrics.internal.model.Names;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +31,7 @@ public final class RequestMetrics implements MetricsSource {
     /** Read by any thread; changed under its own lock, so that each route has one meter. */
     private final List<RouteMeter> meters = new CopyOnWriteArrayList<>();
 
-    private final List<MetricFamily> families;
+    private final Lazy<List<MetricFamily>> families;
 
     /**
      * Creates metrics without routes.
@@ -40,7 +42,12 @@ public final class RequestMetrics implements MetricsSource {
      */
     public RequestMetrics(String prefix, List<String> methods) {
         this.methods = List.copyOf(methods);
-        this.families = List.of(
+        Names.checkMetric(prefix + "_http_requests");
+        this.families = new Lazy<>(() -> families(prefix));
+    }
+
+    private List<MetricFamily> families(String prefix) {
+        return List.of(
                 MetricFamily.of(
                         MetricType.COUNTER,
                         prefix + "_http_requests_total",
@@ -116,6 +123,6 @@ public final class RequestMetrics implements MetricsSource {
 
     @Override
     public List<MetricFamily> collect() {
-        return families;
+        return families.get();
     }
 }

@@ -30,31 +30,6 @@ public final class ClientRoutes {
 
     private static final String TAG = "diagnostics";
 
-    private static final JsonSchema CLIENT =
-            withStats(withIdentity(JsonSchema.object())).named("Client");
-
-    private static final Operation LIST = Operation.of(TAG)
-            .responses(
-                    200,
-                    "The known clients, the most recent first.",
-                    Response.JSON,
-                    JsonSchema.object()
-                            .field("clients", JsonSchema.listOf(CLIENT))
-                            .named("Clients"));
-
-    private static final Operation GET = Operation.of(TAG)
-            .responses(
-                    200,
-                    "The client, with its statistics for each route.",
-                    Response.JSON,
-                    withStats(withIdentity(JsonSchema.object()))
-                            .field(
-                                    "routes",
-                                    JsonSchema.listOf(
-                                            withStats(JsonSchema.object().field("route", JsonSchema.string()))))
-                            .named("ClientByRoute"))
-            .error(404, "The client is unknown.");
-
     private static final double MICROS_PER_MILLI = 1e3;
 
     private final Supplier<ClientTable> table;
@@ -94,11 +69,11 @@ public final class ClientRoutes {
         return List.of(
                 Route.get("/admin/clients")
                         .summary("The clients of this sidecar")
-                        .describedBy(LIST)
+                        .describedBy(ClientRoutes::listOperation)
                         .handledBy(routes::list),
                 Route.get("/admin/clients/{id}")
                         .summary("One client, with statistics for each route")
-                        .describedBy(GET)
+                        .describedBy(ClientRoutes::getOperation)
                         .handledBy(routes::get));
     }
 
@@ -147,5 +122,35 @@ public final class ClientRoutes {
     /** Returns milliseconds with a precision of one microsecond. */
     private static double millis(long nanos) {
         return TimeUnit.NANOSECONDS.toMicros(nanos) / MICROS_PER_MILLI;
+    }
+
+    private static JsonSchema clientSchema() {
+        return withStats(withIdentity(JsonSchema.object())).named("Client");
+    }
+
+    private static Operation listOperation() {
+        return Operation.of(TAG)
+                .responses(
+                        200,
+                        "The known clients, the most recent first.",
+                        Response.JSON,
+                        JsonSchema.object()
+                                .field("clients", JsonSchema.listOf(clientSchema()))
+                                .named("Clients"));
+    }
+
+    private static Operation getOperation() {
+        return Operation.of(TAG)
+                .responses(
+                        200,
+                        "The client, with its statistics for each route.",
+                        Response.JSON,
+                        withStats(withIdentity(JsonSchema.object()))
+                                .field(
+                                        "routes",
+                                        JsonSchema.listOf(
+                                                withStats(JsonSchema.object().field("route", JsonSchema.string()))))
+                                .named("ClientByRoute"))
+                .error(404, "The client is unknown.");
     }
 }

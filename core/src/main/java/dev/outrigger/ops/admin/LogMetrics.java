@@ -10,9 +10,8 @@ public final class LogMetrics {
 
     private LogMetrics() {}
 
-    /** Returns a source that counts dropped events from now on. */
-    public static MetricsSource of(String prefix) {
-        long droppedBefore = LogQueue.dropped();
+    /** Returns a source that counts dropped events since {@link LogQueue#dropped} had a value. */
+    public static MetricsSource of(String prefix, long droppedBefore) {
         return MetricsSource.of(
                 "trace",
                 List.of(

@@ -1,5 +1,6 @@
 package dev.outrigger.ops.admin;
 
+import dev.outrigger.concurrent.Lazy;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -16,9 +17,6 @@ public final class OpenApiRoute {
     private static final String YAML = "application/yaml";
     private static final String TITLE = "Outrigger ops sidecar";
 
-    private static final Operation OPERATION =
-            Operation.of("documentation").responses(200, "This document.", YAML, JsonSchema.string());
-
     private OpenApiRoute() {}
 
     /**
@@ -31,10 +29,15 @@ public final class OpenApiRoute {
      */
     public static Route of(
             String version, Supplier<RouteTable> table, List<Route> hostRoutes, SecurityRequirements security) {
+        Lazy<Response> document = new Lazy<>(
+                () -> Response.of(200, YAML, OpenApiDocument.of(TITLE, version, table.get(), hostRoutes, security)));
         return Route.get("/openapi.yaml")
                 .summary("All routes as an OpenAPI document")
-                .describedBy(OPERATION)
-                .handledBy(new LazyResponse(() ->
-                        Response.of(200, YAML, OpenApiDocument.of(TITLE, version, table.get(), hostRoutes, security))));
+                .describedBy(OpenApiRoute::operation)
+                .handledBy(request -> document.get());
+    }
+
+    private static Operation operation() {
+        return Operation.of("documentation").responses(200, "This document.", YAML, JsonSchema.string());
     }
 }

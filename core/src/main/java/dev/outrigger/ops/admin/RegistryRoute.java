@@ -32,15 +32,6 @@ import java.util.function.Supplier;
  */
 public final class RegistryRoute implements Handler {
 
-    private static final Operation OPERATION = Operation.of("documentation")
-            .responses(
-                    200,
-                    "All routes in the order in which they are matched, then the disabled ones.",
-                    Response.JSON,
-                    JsonSchema.object()
-                            .field("routes", JsonSchema.listOf(entrySchema()))
-                            .named("Registry"));
-
     private final Supplier<RouteTable> table;
     private final List<Route.Builder> optional;
     private final RequestMetrics requests;
@@ -72,7 +63,7 @@ public final class RegistryRoute implements Handler {
         List<Route.Builder> drafts = optional.stream().map(OptionalRoute::draft).toList();
         return Route.get("/router/registry")
                 .summary("All routes, with their permissions and request counts")
-                .describedBy(OPERATION)
+                .describedBy(RegistryRoute::operation)
                 .handledBy(new RegistryRoute(table, drafts, requests));
     }
 
@@ -119,5 +110,16 @@ public final class RegistryRoute implements Handler {
 
     private static Set<String> methods(Method method) {
         return method == Method.GET ? Set.of(Method.GET.label(), Method.HEAD.label()) : Set.of(method.label());
+    }
+
+    private static Operation operation() {
+        return Operation.of("documentation")
+                .responses(
+                        200,
+                        "All routes in the order in which they are matched, then the disabled ones.",
+                        Response.JSON,
+                        JsonSchema.object()
+                                .field("routes", JsonSchema.listOf(entrySchema()))
+                                .named("Registry"));
     }
 }

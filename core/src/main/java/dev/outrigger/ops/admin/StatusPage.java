@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.http.Access;
 import dev.outrigger.http.CompleteResponse;
+import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
@@ -12,6 +13,7 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.AcceptMatch;
+import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.http.internal.QualityValue;
 import dev.outrigger.json.JsonSchema;
 import java.io.IOException;
@@ -22,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The page that browsers get from {@code GET /}. It shows what the routes of the sidecar answer, and nothing else. Its files are in memory, so
+ * The page that browsers get from {@code GET /}. It shows what the routes of the sidecar answer, and nothing else. It needs no lane, so
  * that it opens while all threads of the sidecar are busy. Immutable.
  */
 public final class StatusPage {
@@ -65,20 +67,14 @@ public final class StatusPage {
     private static final Map<String, String> MEDIA_TYPES =
             Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
 
-    private static final Operation OPERATION = Operation.of("documentation")
-            .responses(200, "The file.", "text/javascript", JsonSchema.string())
-            .responses(200, "The file.", "text/css", JsonSchema.string())
-            .responses(200, "The file.", "image/svg+xml", JsonSchema.string())
-            .error(404, "The page has no such file.");
-
     /** The beginning of what {@link java.net.HttpURLConnection} sends if the program has not said what it accepts. */
     private static final String JAVA_DEFAULT = "text/html, image/gif, image/jpeg, *";
 
     private final CompleteResponse document;
-    private final Map<String, CompleteResponse> files = new HashMap<>();
+    private final Map<String, CompleteResponse> backupFiles = new HashMap<>();
 
     /**
-     * Reads the files of the page.
+     * Reads the document, so that a jar without resources fails the start, and the files of backups. The first request for a file reads the others.
      *
      * @param pathPrefix the prefix of all paths; empty by default
      * @param adminPrefix the path prefix of the admin API, such as {@code /api/v1}
@@ -92,14 +88,11 @@ public final class StatusPage {
             }
         }
         String html = new String(read(StatusPage.class, "page/index.html"), UTF_8)
-                .replace("{backups}", String.valueOf(!files.isEmpty()))
+                .replace("{backups}", String.valueOf(!backupFiles.isEmpty()))
                 .replace("{files}", filesPath(pathPrefix))
                 .replace("{admin}", adminPrefix)
                 .replace("{charts}", String.join(" ", charts));
         this.document = response("index.html", html.getBytes(UTF_8));
-        for (String file : FILES) {
-            files.put(file, response(file, read(StatusPage.class, "page/" + file)));
-        }
     }
 
     /** Reads the files that {@code files.txt} names. Asks a class of that jar, since it may have another class loader. */
@@ -108,7 +101,7 @@ public final class StatusPage {
             for (String file : new String(read(owner, BACKUP_FILES + "files.txt"), UTF_8)
                     .lines()
                     .toList()) {
-                files.put(file, response(file, read(owner, BACKUP_FILES + file)));
+                backupFiles.put(file, response(file, read(owner, BACKUP_FILES + file)));
             }
         }
     }
@@ -146,11 +139,19 @@ public final class StatusPage {
                 .access(Access.PROBE)
                 .lane(Lane.LOOP)
                 .summary("The files of the status page")
-                .describedBy(OPERATION)
-                .handledBy(this::file);
+                .describedBy(StatusPage::operation)
+                .handledBy(new LazyHandler(this::readFiles));
     }
 
-    private Response file(Request request) {
+    private Handler readFiles() {
+        Map<String, CompleteResponse> files = new HashMap<>(backupFiles);
+        for (String file : FILES) {
+            files.put(file, response(file, read(StatusPage.class, "page/" + file)));
+        }
+        return request -> file(files, request);
+    }
+
+    private static Response file(Map<String, CompleteResponse> files, Request request) {
         CompleteResponse file = files.get(request.pathParameter("file"));
         if (file == null) {
             throw Problem.of(404, "The status page has no such file. Reload the page.")
@@ -174,5 +175,13 @@ public final class StatusPage {
         AcceptMatch html = AcceptMatch.of(ranges, "text/html");
         return html.isExact()
                 && html.weight() > AcceptMatch.of(ranges, Response.JSON).weight();
+    }
+
+    private static Operation operation() {
+        return Operation.of("documentation")
+                .responses(200, "The file.", "text/javascript", JsonSchema.string())
+                .responses(200, "The file.", "text/css", JsonSchema.string())
+                .responses(200, "The file.", "image/svg+xml", JsonSchema.string())
+                .error(404, "The page has no such file.");
     }
 }

@@ -20,74 +20,16 @@ final class ClusterJson {
     private static final int OK = 200;
     private static final int UNSAFE = 503;
 
-    private static final JsonSchema ADDRESS = JsonSchema.string();
-    private static final JsonSchema SHARDS = JsonSchema.listOf(JsonSchema.integer());
-
-    /** The names of shards by id. The field is absent if there are none. */
-    private static final JsonSchema SHARD_NAMES = JsonSchema.mapOf(JsonSchema.string());
-
-    /** The schema of {@code /cluster/members}. */
-    static final JsonSchema MEMBERS = JsonSchema.object()
-            .field("selfAddress", ADDRESS)
-            .field("leader", ADDRESS.nullable())
-            .field("members", JsonSchema.listOf(memberSchema()))
-            .named("Members");
-
-    /** The schema of {@code /cluster/leader}. */
-    static final JsonSchema LEADER = JsonSchema.object()
-            .field("leader", ADDRESS.nullable())
-            .field("isSelf", JsonSchema.bool())
-            .named("Leader");
-
-    /** The schema of {@code /cluster/shards}. */
-    static final JsonSchema REGIONS = JsonSchema.object()
-            .field("typeName", JsonSchema.string())
-            .field(
-                    "regions",
-                    JsonSchema.listOf(JsonSchema.object()
-                            .field("address", ADDRESS)
-                            .field("shards", SHARDS)
-                            .optional("shardNames", SHARD_NAMES)))
-            .named("Regions");
-
-    /** The schema of {@code /cluster/restart-safety}. */
-    static final JsonSchema SAFETY = JsonSchema.object()
-            .field("safe", JsonSchema.bool())
-            .field(
-                    "risks",
-                    JsonSchema.object()
-                            .field("quorum_loss", SHARDS)
-                            .field("offline", SHARDS)
-                            .field("below_min_in_sync", SHARDS)
-                            .field("single_replica", SHARDS)
-                            .field("members_not_ready", JsonSchema.listOf(ADDRESS)))
-            .optional("shard_names", SHARD_NAMES)
-            .field("recovered_percent", JsonSchema.number())
-            .optional(
-                    "problems",
-                    JsonSchema.listOf(JsonSchema.object()
-                            .field("reason", JsonSchema.string())
-                            .field("message", JsonSchema.string())
-                            .field("action", JsonSchema.string())))
-            .optional("shards", JsonSchema.listOf(ReplicaTable.SCHEMA))
-            .named("RestartSafety");
-
-    /** The schema of {@code /cluster/leave}. */
-    static final JsonSchema LEAVING = JsonSchema.object().field("status", JsonSchema.enumOf("leaving"));
-
-    /** The schema of {@code /cluster/down}. */
-    static final JsonSchema DOWNED = JsonSchema.object().field("downed", ADDRESS);
-
     private ClusterJson() {}
 
     private static JsonSchema memberSchema() {
         return JsonSchema.object()
-                .field("address", ADDRESS)
+                .field("address", addressSchema())
                 .field("status", JsonSchema.enumOf(MemberStatus.values()))
                 .field("roles", JsonSchema.listOf(JsonSchema.string()))
                 .field(
                         "uniqueAddress",
-                        JsonSchema.object().field("address", ADDRESS).field("uid", JsonSchema.integer()))
+                        JsonSchema.object().field("address", addressSchema()).field("uid", JsonSchema.integer()))
                 .field("version", JsonSchema.string().nullable())
                 .field("ops_url", JsonSchema.string().nullable())
                 .named("Member");
@@ -165,5 +107,82 @@ final class ClusterJson {
 
     static CompleteResponse downed(NodeAddress address) {
         return Response.json(OK, JsonWriter.object(json -> json.field("downed", address.value())));
+    }
+
+    private static JsonSchema addressSchema() {
+        return JsonSchema.string();
+    }
+
+    private static JsonSchema shardsSchema() {
+        return JsonSchema.listOf(JsonSchema.integer());
+    }
+
+    /** The names of shards by id. The field is absent if there are none. */
+    private static JsonSchema shardNamesSchema() {
+        return JsonSchema.mapOf(JsonSchema.string());
+    }
+
+    /** The schema of {@code /cluster/members}. */
+    static JsonSchema membersSchema() {
+        return JsonSchema.object()
+                .field("selfAddress", addressSchema())
+                .field("leader", addressSchema().nullable())
+                .field("members", JsonSchema.listOf(memberSchema()))
+                .named("Members");
+    }
+
+    /** The schema of {@code /cluster/leader}. */
+    static JsonSchema leaderSchema() {
+        return JsonSchema.object()
+                .field("leader", addressSchema().nullable())
+                .field("isSelf", JsonSchema.bool())
+                .named("Leader");
+    }
+
+    /** The schema of {@code /cluster/shards}. */
+    static JsonSchema regionsSchema() {
+        return JsonSchema.object()
+                .field("typeName", JsonSchema.string())
+                .field(
+                        "regions",
+                        JsonSchema.listOf(JsonSchema.object()
+                                .field("address", addressSchema())
+                                .field("shards", shardsSchema())
+                                .optional("shardNames", shardNamesSchema())))
+                .named("Regions");
+    }
+
+    /** The schema of {@code /cluster/restart-safety}. */
+    static JsonSchema safetySchema() {
+        return JsonSchema.object()
+                .field("safe", JsonSchema.bool())
+                .field(
+                        "risks",
+                        JsonSchema.object()
+                                .field("quorum_loss", shardsSchema())
+                                .field("offline", shardsSchema())
+                                .field("below_min_in_sync", shardsSchema())
+                                .field("single_replica", shardsSchema())
+                                .field("members_not_ready", JsonSchema.listOf(addressSchema())))
+                .optional("shard_names", shardNamesSchema())
+                .field("recovered_percent", JsonSchema.number())
+                .optional(
+                        "problems",
+                        JsonSchema.listOf(JsonSchema.object()
+                                .field("reason", JsonSchema.string())
+                                .field("message", JsonSchema.string())
+                                .field("action", JsonSchema.string())))
+                .optional("shards", JsonSchema.listOf(ReplicaTable.schema()))
+                .named("RestartSafety");
+    }
+
+    /** The schema of {@code /cluster/leave}. */
+    static JsonSchema leavingSchema() {
+        return JsonSchema.object().field("status", JsonSchema.enumOf("leaving"));
+    }
+
+    /** The schema of {@code /cluster/down}. */
+    static JsonSchema downedSchema() {
+        return JsonSchema.object().field("downed", addressSchema());
     }
 }

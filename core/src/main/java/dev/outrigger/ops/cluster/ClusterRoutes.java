@@ -51,13 +51,13 @@ public final class ClusterRoutes {
 
     private static final Operation LEAVE = Operation.of(TAG)
             .query("force", JsonSchema.enumOf("true"), "Leaves even if that puts shards at risk.")
-            .responses(200, "The node is leaving, or has left.", Response.JSON, ClusterJson.LEAVING)
+            .responses(200, "The node is leaving, or has left.", Response.JSON, ClusterJson.leavingSchema())
             .error(409, "A shard would be at risk, or another member is not ready.")
             .error(503, PROVIDER_UNAVAILABLE);
 
     private static final Operation DOWN = Operation.of(TAG)
             .requestBody(JsonSchema.object().field("address", JsonSchema.pattern("[!-~]{1,255}")))
-            .responses(200, "The member is marked as down.", Response.JSON, ClusterJson.DOWNED)
+            .responses(200, "The member is marked as down.", Response.JSON, ClusterJson.downedSchema())
             .error(400, "The body is malformed, or has no address.")
             .error(404, "The member is unknown, or already down.")
             .error(409, "The address is that of this node.")
@@ -119,15 +119,15 @@ public final class ClusterRoutes {
         return List.of(
                 Route.get("/cluster/members")
                         .summary("The members of the cluster")
-                        .describedBy(readOperation("The members.", ClusterJson.MEMBERS))
+                        .describedBy(readOperation("The members.", ClusterJson.membersSchema()))
                         .handledBy(stateHandler(ClusterJson::members)),
                 Route.get("/cluster/leader")
                         .summary("The leader of the cluster")
-                        .describedBy(readOperation("The leader.", ClusterJson.LEADER))
+                        .describedBy(readOperation("The leader.", ClusterJson.leaderSchema()))
                         .handledBy(stateHandler(ClusterJson::leader)),
                 Route.get("/cluster/shards")
                         .summary("The shards of one type, by member")
-                        .describedBy(readOperation("The shards by member.", ClusterJson.REGIONS)
+                        .describedBy(readOperation("The shards by member.", ClusterJson.regionsSchema())
                                 .requiredQuery("type", JsonSchema.string(), "The type of shards.")
                                 .error(400, "The parameter type is missing.")
                                 .error(404, "The type of shards is unknown."))

@@ -17,27 +17,6 @@ public final class ConnectivityRoute {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private static final JsonSchema CLIENT = JsonSchema.object()
-            .field("name", JsonSchema.string())
-            .field("kind", JsonSchema.string())
-            .field("url", JsonSchema.string().nullable())
-            .field("status", JsonSchema.enumOf(ConnectivityStatus.values()))
-            .field("latency_ms", JsonSchema.number().nullable())
-            .field("last_success", JsonSchema.time().nullable())
-            .field("message", JsonSchema.string().nullable())
-            .field("age_ms", JsonSchema.integer().nullable())
-            .named("ReachedClient");
-
-    private static final Operation OPERATION = Operation.of("health")
-            .responses(
-                    200,
-                    "The latest result for each dependency and peer.",
-                    Response.JSON,
-                    JsonSchema.object()
-                            .field("status", JsonSchema.enumOf("unhealthy", "degraded", "unknown", "healthy"))
-                            .field("clients", JsonSchema.listOf(CLIENT))
-                            .named("Connectivity"));
-
     private ConnectivityRoute() {}
 
     /**
@@ -48,7 +27,7 @@ public final class ConnectivityRoute {
     public static Route of(Supplier<List<ConnectivityReport>> reports) {
         return Route.get("/health/cluster")
                 .summary("Whether dependencies and peers are reachable")
-                .describedBy(OPERATION)
+                .describedBy(ConnectivityRoute::operation)
                 .handledBy(request -> respond(request, reports.get()));
     }
 
@@ -90,5 +69,30 @@ public final class ConnectivityRoute {
 
     private static double millis(Duration duration) {
         return duration.toNanos() / NANOS_PER_MILLI;
+    }
+
+    private static JsonSchema clientSchema() {
+        return JsonSchema.object()
+                .field("name", JsonSchema.string())
+                .field("kind", JsonSchema.string())
+                .field("url", JsonSchema.string().nullable())
+                .field("status", JsonSchema.enumOf(ConnectivityStatus.values()))
+                .field("latency_ms", JsonSchema.number().nullable())
+                .field("last_success", JsonSchema.time().nullable())
+                .field("message", JsonSchema.string().nullable())
+                .field("age_ms", JsonSchema.integer().nullable())
+                .named("ReachedClient");
+    }
+
+    private static Operation operation() {
+        return Operation.of("health")
+                .responses(
+                        200,
+                        "The latest result for each dependency and peer.",
+                        Response.JSON,
+                        JsonSchema.object()
+                                .field("status", JsonSchema.enumOf("unhealthy", "degraded", "unknown", "healthy"))
+                                .field("clients", JsonSchema.listOf(clientSchema()))
+                                .named("Connectivity"));
     }
 }

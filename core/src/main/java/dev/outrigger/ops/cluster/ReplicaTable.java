@@ -22,16 +22,6 @@ final class ReplicaTable implements ReplicaVisitor {
 
     static final int MAX_SHARDS = 200;
 
-    /** The schema of one shard. */
-    static final JsonSchema SCHEMA = JsonSchema.object()
-            .field("id", JsonSchema.integer())
-            .field("leadership", JsonSchema.enumOf("local", "remote", "none").nullable())
-            .field("leader", JsonSchema.string().nullable())
-            .field("in_sync", JsonSchema.integer())
-            .field("behind", JsonSchema.integer())
-            .field("offline", JsonSchema.integer())
-            .named("ShardReplicas");
-
     /** The number of replicas in each state, by the id of the shard. */
     private final NavigableMap<Integer, int[]> counts = new TreeMap<>();
 
@@ -105,5 +95,19 @@ final class ReplicaTable implements ReplicaVisitor {
                     .field("behind", shard.getValue()[ReplicaState.BEHIND.ordinal()])
                     .field("offline", shard.getValue()[ReplicaState.OFFLINE.ordinal()]);
         });
+    }
+
+    /** The schema of one shard. */
+    static JsonSchema schema() {
+        return JsonSchema.object()
+                .field("id", JsonSchema.integer())
+                .field(
+                        "leadership",
+                        JsonSchema.enumOf("local", "remote", "none").nullable())
+                .field("leader", JsonSchema.string().nullable())
+                .field("in_sync", JsonSchema.integer())
+                .field("behind", JsonSchema.integer())
+                .field("offline", JsonSchema.integer())
+                .named("ShardReplicas");
     }
 }

@@ -20,19 +20,6 @@ import java.util.function.Supplier;
 /** The route {@code /cluster/restart-safety} of a host that reports its replicas, but no cluster. */
 public final class RestartSafetyRoute {
 
-    private static final Operation OPERATION = Operation.of("cluster")
-            .query(
-                    "shards",
-                    JsonSchema.string(),
-                    "Adds leader and replicas of the shards with these ids, such as 0,1,7.")
-            .error(400, "The parameter shards is malformed, or has too many ids.")
-            .responses(200, "It is safe to stop this node.", Response.JSON, ClusterJson.SAFETY)
-            .responses(
-                    503,
-                    "It is not safe to stop this node, or the call to the host timed out or failed.",
-                    Response.JSON,
-                    JsonSchema.anyOf(ClusterJson.SAFETY, Problem.SCHEMA));
-
     private RestartSafetyRoute() {}
 
     /**
@@ -91,6 +78,21 @@ public final class RestartSafetyRoute {
     static Route.Builder draft() {
         return Route.get("/cluster/restart-safety")
                 .summary("Whether it is safe to stop this node now")
-                .describedBy(OPERATION);
+                .describedBy(RestartSafetyRoute::operation);
+    }
+
+    private static Operation operation() {
+        return Operation.of("cluster")
+                .query(
+                        "shards",
+                        JsonSchema.string(),
+                        "Adds leader and replicas of the shards with these ids, such as 0,1,7.")
+                .error(400, "The parameter shards is malformed, or has too many ids.")
+                .responses(200, "It is safe to stop this node.", Response.JSON, ClusterJson.safetySchema())
+                .responses(
+                        503,
+                        "It is not safe to stop this node, or the call to the host timed out or failed.",
+                        Response.JSON,
+                        JsonSchema.anyOf(ClusterJson.safetySchema(), Problem.SCHEMA));
     }
 }

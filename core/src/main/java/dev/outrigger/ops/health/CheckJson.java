@@ -36,13 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CheckJson {
 
-    /** The schema of a check in a report. */
-    static final JsonSchema SCHEMA = fields(JsonSchema.object()).named("Check");
-
-    /** The schema of the response for a single check. */
-    static final JsonSchema NAMED_SCHEMA =
-            fields(JsonSchema.object().field("name", JsonSchema.string())).named("NamedCheck");
-
     private static final String AGE_FIELD = "\"age_ms\":";
 
     private CheckJson() {}
@@ -129,5 +122,15 @@ final class CheckJson {
     /** Returns milliseconds, rounded to three decimals. */
     private static double millis(Duration duration) {
         return Math.round(duration.toNanos() / 1_000.0) / 1_000.0;
+    }
+
+    /** The schema of a check in a report. */
+    static JsonSchema schema() {
+        return fields(JsonSchema.object()).named("Check");
+    }
+
+    /** The schema of the response for a single check. */
+    static JsonSchema namedSchema() {
+        return fields(JsonSchema.object().field("name", JsonSchema.string())).named("NamedCheck");
     }
 }

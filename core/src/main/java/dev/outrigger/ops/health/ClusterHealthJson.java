@@ -19,30 +19,6 @@ import java.util.TreeMap;
 /** Writes the health of a cluster for {@link StatusRoute}. */
 final class ClusterHealthJson {
 
-    private static final JsonSchema SHARDS = JsonSchema.object()
-            .field("count", JsonSchema.integer())
-            .field("ids", JsonSchema.listOf(JsonSchema.integer()))
-            .optional("names", JsonSchema.mapOf(JsonSchema.string()))
-            .named("AffectedShards");
-
-    /** The schema of the object. */
-    static final JsonSchema SCHEMA = JsonSchema.object()
-            .field("members", JsonSchema.integer())
-            .field("self", JsonSchema.string())
-            .field(
-                    "not_well",
-                    JsonSchema.listOf(JsonSchema.object()
-                            .field("address", JsonSchema.string())
-                            .field("status", JsonSchema.enumOf(MemberStatus.values()))
-                            .field("answers", JsonSchema.bool())
-                            .field("health", OverallStatus.SCHEMA)
-                            .field("message", JsonSchema.string())
-                            .field("shards", SHARDS.nullable())
-                            .named("MemberHealth")))
-            .field("missing_shards", SHARDS)
-            .field("nodes", JsonSchema.listOf(rowSchema()))
-            .named("ClusterHealth");
-
     private ClusterHealthJson() {}
 
     private static JsonSchema rowSchema() {
@@ -50,7 +26,7 @@ final class ClusterHealthJson {
                 .field("address", JsonSchema.string())
                 .field("status", JsonSchema.enumOf(MemberStatus.values()))
                 .field("answers", JsonSchema.bool())
-                .field("health", OverallStatus.SCHEMA)
+                .field("health", OverallStatus.schema())
                 .field("ready", JsonSchema.bool().nullable())
                 .field("restart_safe", JsonSchema.bool().nullable())
                 .field("leading", JsonSchema.integer().nullable())
@@ -111,5 +87,33 @@ final class ClusterHealthJson {
         if (!shown.isEmpty()) {
             json.anyField("names", shown);
         }
+    }
+
+    private static JsonSchema shardsSchema() {
+        return JsonSchema.object()
+                .field("count", JsonSchema.integer())
+                .field("ids", JsonSchema.listOf(JsonSchema.integer()))
+                .optional("names", JsonSchema.mapOf(JsonSchema.string()))
+                .named("AffectedShards");
+    }
+
+    /** The schema of the object. */
+    static JsonSchema schema() {
+        return JsonSchema.object()
+                .field("members", JsonSchema.integer())
+                .field("self", JsonSchema.string())
+                .field(
+                        "not_well",
+                        JsonSchema.listOf(JsonSchema.object()
+                                .field("address", JsonSchema.string())
+                                .field("status", JsonSchema.enumOf(MemberStatus.values()))
+                                .field("answers", JsonSchema.bool())
+                                .field("health", OverallStatus.schema())
+                                .field("message", JsonSchema.string())
+                                .field("shards", shardsSchema().nullable())
+                                .named("MemberHealth")))
+                .field("missing_shards", shardsSchema())
+                .field("nodes", JsonSchema.listOf(rowSchema()))
+                .named("ClusterHealth");
     }
 }

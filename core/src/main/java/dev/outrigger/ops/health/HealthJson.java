@@ -17,37 +17,6 @@ import java.util.OptionalLong;
 /** Writes the JSON documents of a report, except for the list of shards. Not final, so that tests can count the calls and let them fail. */
 class HealthJson {
 
-    /** The schema of {@code /health}. */
-    static final JsonSchema HEALTH = JsonSchema.object()
-            .field("ok", JsonSchema.bool())
-            .field("status", JsonSchema.enumOf(HealthStatus.values()))
-            .field("node_id", JsonSchema.string())
-            .field("uptime_seconds", JsonSchema.integer())
-            .field("total_shards", JsonSchema.integer().nullable())
-            .field("active_shards", JsonSchema.integer().nullable())
-            .field("checks", JsonSchema.mapOf(CheckJson.SCHEMA))
-            .optional("shards", JsonSchema.listOf(ShardListJson.SCHEMA).nullable())
-            .field("warnings", JsonSchema.listOf(JsonSchema.string()))
-            .named("Health");
-
-    /** The schema of {@code /ready}. */
-    static final JsonSchema READY = withProgress(JsonSchema.object(), "ready", "not_ready")
-            .field("checks", JsonSchema.mapOf(CheckJson.SCHEMA))
-            .field("warnings", JsonSchema.listOf(JsonSchema.string()))
-            .optional(
-                    "problems",
-                    JsonSchema.listOf(JsonSchema.object()
-                            .field("reason", JsonSchema.string())
-                            .field("message", JsonSchema.string())
-                            .optional("action", JsonSchema.string())
-                            .optional("link", JsonSchema.string())
-                            .named("NotReadyReason")))
-            .named("Readiness");
-
-    /** The schema of {@code /startup}. */
-    static final JsonSchema STARTUP =
-            withProgress(JsonSchema.object(), "started", "starting").named("Startup");
-
     private final String nodeId;
 
     HealthJson(String nodeId) {
@@ -168,5 +137,41 @@ class HealthJson {
                 fields -> fields.field("done", progress.get().done())
                         .anyField("total", total.isPresent() ? total.getAsLong() : null)
                         .field("phase", progress.get().phase()));
+    }
+
+    /** The schema of {@code /health}. */
+    static JsonSchema healthSchema() {
+        return JsonSchema.object()
+                .field("ok", JsonSchema.bool())
+                .field("status", JsonSchema.enumOf(HealthStatus.values()))
+                .field("node_id", JsonSchema.string())
+                .field("uptime_seconds", JsonSchema.integer())
+                .field("total_shards", JsonSchema.integer().nullable())
+                .field("active_shards", JsonSchema.integer().nullable())
+                .field("checks", JsonSchema.mapOf(CheckJson.schema()))
+                .optional("shards", JsonSchema.listOf(ShardListJson.schema()).nullable())
+                .field("warnings", JsonSchema.listOf(JsonSchema.string()))
+                .named("Health");
+    }
+
+    /** The schema of {@code /ready}. */
+    static JsonSchema readySchema() {
+        return withProgress(JsonSchema.object(), "ready", "not_ready")
+                .field("checks", JsonSchema.mapOf(CheckJson.schema()))
+                .field("warnings", JsonSchema.listOf(JsonSchema.string()))
+                .optional(
+                        "problems",
+                        JsonSchema.listOf(JsonSchema.object()
+                                .field("reason", JsonSchema.string())
+                                .field("message", JsonSchema.string())
+                                .optional("action", JsonSchema.string())
+                                .optional("link", JsonSchema.string())
+                                .named("NotReadyReason")))
+                .named("Readiness");
+    }
+
+    /** The schema of {@code /startup}. */
+    static JsonSchema startupSchema() {
+        return withProgress(JsonSchema.object(), "started", "starting").named("Startup");
     }
 }

@@ -10,7 +10,6 @@ import dev.outrigger.shard.ShardStatus;
 final class HealthOperations {
 
     private static final String HEALTH_TAG = "health";
-    private static final JsonSchema NAMES = JsonSchema.listOf(JsonSchema.string());
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
 
@@ -40,13 +39,13 @@ final class HealthOperations {
                 .query("limit", JsonSchema.integer(0, Integer.MAX_VALUE), "The maximum number of shards.")
                 .query("after", JsonSchema.integer(-1, Integer.MAX_VALUE), "Lists only shards with a higher id.");
         Operation withResponses = withReport(
-                withReport(health, OK, "The process is live.", HealthJson.HEALTH)
+                withReport(health, OK, "The process is live.", HealthJson.healthSchema())
                         .error(400, "shard_status, limit or after is invalid."),
                 UNAVAILABLE,
                 "A critical liveness check failed outside the grace for a pause, or the checks have not run for a minute.",
-                HealthJson.HEALTH);
-        return withWait(
-                withSelection(withResponses, HealthJson.HEALTH).error(404, "A check in ?only= does not exist."));
+                HealthJson.healthSchema());
+        return withWait(withSelection(withResponses, HealthJson.healthSchema())
+                .error(404, "A check in ?only= does not exist."));
     }
 
     static Operation ready() {
@@ -54,20 +53,20 @@ final class HealthOperations {
                 .query("drain", JsonSchema.enumOf("404"), "Returns 404 instead of 503 if draining is the only reason.");
         Operation withResponses = withReport(
                 withReport(
-                        withReport(ready, OK, "The node is ready.", HealthJson.READY),
+                        withReport(ready, OK, "The node is ready.", HealthJson.readySchema()),
                         404,
                         "The node drains (with drain=404), or a check in ?only= does not exist.",
-                        JsonSchema.anyOf(HealthJson.READY, Problem.SCHEMA)),
+                        JsonSchema.anyOf(HealthJson.readySchema(), Problem.SCHEMA)),
                 UNAVAILABLE,
                 "The node is not ready. The response has the reasons.",
-                HealthJson.READY);
-        return withWait(withSelection(withResponses, HealthJson.READY));
+                HealthJson.readySchema());
+        return withWait(withSelection(withResponses, HealthJson.readySchema()));
     }
 
     static Operation startup() {
         return withWait(Operation.of(HEALTH_TAG)
-                .responses(OK, "The node has started.", Response.JSON, HealthJson.STARTUP)
-                .responses(UNAVAILABLE, "The node is starting.", Response.JSON, HealthJson.STARTUP));
+                .responses(OK, "The node has started.", Response.JSON, HealthJson.startupSchema())
+                .responses(UNAVAILABLE, "The node is starting.", Response.JSON, HealthJson.startupSchema()));
     }
 
     static Operation check() {
@@ -76,8 +75,8 @@ final class HealthOperations {
                         OK,
                         "The check passes. For /livez, it may also have no result yet, or be excused by a pause.",
                         Response.JSON,
-                        CheckJson.NAMED_SCHEMA)
-                .responses(UNAVAILABLE, "The check does not pass.", Response.JSON, CheckJson.NAMED_SCHEMA)
+                        CheckJson.namedSchema())
+                .responses(UNAVAILABLE, "The check does not pass.", Response.JSON, CheckJson.namedSchema())
                 .error(404, "The check does not exist.");
     }
 
@@ -90,8 +89,8 @@ final class HealthOperations {
 
     private static Operation withSelection(Operation operation, JsonSchema json) {
         Operation withParameters = operation
-                .query("only", NAMES, "Evaluates only these checks.")
-                .query("exclude", NAMES, "Ignores these checks.")
+                .query("only", namesSchema(), "Evaluates only these checks.")
+                .query("exclude", namesSchema(), "Ignores these checks.")
                 .query("verbose", JsonSchema.string(), "Returns text, with one line for each check.")
                 .query("degraded", JsonSchema.enumOf("429"), "Returns 429 instead of 200 if the node is degraded.");
         return withReport(withParameters, 429, "With degraded=429: the node is degraded.", json);
@@ -102,5 +101,9 @@ final class HealthOperations {
                 .header("Prefer", JsonSchema.string(), "wait=N waits up to N seconds (1 to 60) for a change.")
                 .header("If-None-Match", JsonSchema.string(), "The ETag of the last response, for Prefer: wait.")
                 .responses(304, "The verdict has not changed during the wait.");
+    }
+
+    private static JsonSchema namesSchema() {
+        return JsonSchema.listOf(JsonSchema.string());
     }
 }

@@ -1,5 +1,8 @@
 package dev.outrigger.ops.health;
 
+import dev.outrigger.cluster.MemberStatus;
+import dev.outrigger.cluster.internal.ConnectivityStatus;
+import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.internal.CheckReport;
@@ -10,6 +13,7 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
 import dev.outrigger.http.Access;
+import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
@@ -18,6 +22,8 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Query;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.PercentDecoding;
+import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.shard.ShardProvider;
@@ -28,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The probes: {@code /ping}, {@code /healthz}, {@code /health/quick}, {@code /health} alias {@code /livez}, {@code /ready}
@@ -148,29 +155,28 @@ public final class HealthRoutes {
         HealthProbe health = new HealthProbe(healthJson, shardListCache, "health");
         HealthProbe livez = new HealthProbe(healthJson, shardListCache, "livez");
         Handler anyCheck = checkHandler(false);
+        Supplier<Operation> healthOperation = HealthOperations::health;
+        Supplier<Operation> readyOperation = HealthOperations::ready;
+        Supplier<Operation> checkOperation = HealthOperations::check;
         return List.of(
                 constant("/ping", "Returns pong", "pong"),
                 constant("/healthz", "Returns ok as long as the process runs", "ok"),
                 route(
                                 "/health/quick",
                                 "Should traffic go to this node rather than to another?",
-                                HealthOperations.quick())
+                                HealthOperations::quick)
                         .handledBy(handler(new QuickProbe())),
-                route("/health", "Liveness, with the full report", HealthOperations.health())
+                route("/health", "Liveness, with the full report", healthOperation)
                         .handledBy(handler(health)),
-                route("/livez", "Liveness, with the full report", HealthOperations.health())
+                route("/livez", "Liveness, with the full report", healthOperation)
                         .handledBy(handler(livez)),
-                route("/ready", "Readiness, with its reasons", HealthOperations.ready())
-                        .handledBy(handler(ready)),
-                route("/readyz", "Readiness, with its reasons", HealthOperations.ready())
-                        .handledBy(handler(readyz)),
-                route("/startup", "Has the node started?", HealthOperations.startup())
+                route("/ready", "Readiness, with its reasons", readyOperation).handledBy(handler(ready)),
+                route("/readyz", "Readiness, with its reasons", readyOperation).handledBy(handler(readyz)),
+                route("/startup", "Has the node started?", HealthOperations::startup)
                         .handledBy(handler(new StartupProbe())),
-                route("/health/checks/{name}", "One check", HealthOperations.check())
-                        .handledBy(anyCheck),
-                route("/livez/{name}", "One liveness check", HealthOperations.check())
-                        .handledBy(checkHandler(true)),
-                route("/readyz/{name}", "One check", HealthOperations.check()).handledBy(anyCheck));
+                route("/health/checks/{name}", "One check", checkOperation).handledBy(anyCheck),
+                route("/livez/{name}", "One liveness check", checkOperation).handledBy(checkHandler(true)),
+                route("/readyz/{name}", "One check", checkOperation).handledBy(anyCheck));
     }
 
     /**
@@ -221,8 +227,24 @@ public final class HealthRoutes {
      */
     public void warmUp() {
         responseCache.prepareForDeadMonitor();
-        FailureWarmUp.initialize(
-                List.of(ProbeQuery.class, ProbeResponses.class, Query.class, ShardPageQuery.class, TypedValues.class));
+        FailureWarmUp.initialize(List.of(
+                AsyncResponse.class,
+                ConnectivityStatus.class,
+                EventLoopScheduler.class,
+                MemberStatus.class,
+                OverallStatus.class,
+                PercentDecoding.class,
+                ProbeQuery.class,
+                ProbeResponses.class,
+                Problem.class,
+                Query.class,
+                RouteTable.class,
+                ShardListCache.class,
+                ShardListJson.class,
+                ShardListResponse.class,
+                ShardPageQuery.class,
+                StatusText.class,
+                TypedValues.class));
         HealthReport failed = FailureWarmUp.run();
         for (HealthReport report : List.of(failed, failed.withMonitor(MonitorState.DEAD))) {
             ProbeResponses.first(report, healthJson);
@@ -258,10 +280,10 @@ public final class HealthRoutes {
 
     private static Route constant(String path, String summary, String word) {
         CompleteResponse response = Response.text(200, word);
-        return route(path, summary, HealthOperations.constant(word)).handledBy(request -> response);
+        return route(path, summary, () -> HealthOperations.constant(word)).handledBy(request -> response);
     }
 
-    private static Route.Builder route(String path, String summary, Operation operation) {
+    private static Route.Builder route(String path, String summary, Supplier<Operation> operation) {
         return Route.get(path)
                 .access(Access.PROBE)
                 .lane(Lane.LOOP)

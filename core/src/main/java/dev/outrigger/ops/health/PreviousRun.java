@@ -16,18 +16,6 @@ import java.util.Optional;
  */
 public record PreviousRun(End ended, Optional<Instant> at, Optional<String> lastLivenessFailure) {
 
-    static final JsonSchema SCHEMA = JsonSchema.object()
-            .field("ended", JsonSchema.enumOf(End.values()))
-            .field("at", JsonSchema.time().nullable())
-            .field(
-                    "last_liveness_failure",
-                    JsonSchema.object()
-                            .field("at", JsonSchema.time())
-                            .field("report", HealthJson.READY)
-                            .named("LivenessFailure")
-                            .nullable())
-            .named("PreviousRun");
-
     /** How a process ended. */
     public enum End {
         /** The sidecar was closed. */
@@ -48,5 +36,19 @@ public record PreviousRun(End ended, Optional<Instant> at, Optional<String> last
                 .encodedField(
                         "last_liveness_failure",
                         lastLivenessFailure.orElse("null").getBytes(UTF_8));
+    }
+
+    static JsonSchema schema() {
+        return JsonSchema.object()
+                .field("ended", JsonSchema.enumOf(End.values()))
+                .field("at", JsonSchema.time().nullable())
+                .field(
+                        "last_liveness_failure",
+                        JsonSchema.object()
+                                .field("at", JsonSchema.time())
+                                .field("report", HealthJson.readySchema())
+                                .named("LivenessFailure")
+                                .nullable())
+                .named("PreviousRun");
     }
 }

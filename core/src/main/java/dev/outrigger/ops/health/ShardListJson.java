@@ -29,17 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardListJson implements ShardVisitor {
 
-    /** The schema of one shard. */
-    static final JsonSchema SCHEMA = JsonSchema.object()
-            .field("id", JsonSchema.integer())
-            .optional("name", JsonSchema.string())
-            .field("status", JsonSchema.enumOf(ShardStatus.values()))
-            .field("is_leader", JsonSchema.bool())
-            .field("raft_term", JsonSchema.integer().nullable())
-            .field("commit_index", JsonSchema.integer().nullable())
-            .field("last_applied", JsonSchema.integer().nullable())
-            .named("Shard");
-
     /** About 400,000 shards without names: enough for any node, and a limit for a provider that never stops. */
     private static final int MAX_BYTES = 48 << 20;
 
@@ -243,5 +232,18 @@ final class ShardListJson implements ShardVisitor {
 
     private static byte[] ascii(String text) {
         return text.getBytes(US_ASCII);
+    }
+
+    /** The schema of one shard. */
+    static JsonSchema schema() {
+        return JsonSchema.object()
+                .field("id", JsonSchema.integer())
+                .optional("name", JsonSchema.string())
+                .field("status", JsonSchema.enumOf(ShardStatus.values()))
+                .field("is_leader", JsonSchema.bool())
+                .field("raft_term", JsonSchema.integer().nullable())
+                .field("commit_index", JsonSchema.integer().nullable())
+                .field("last_applied", JsonSchema.integer().nullable())
+                .named("Shard");
     }
 }

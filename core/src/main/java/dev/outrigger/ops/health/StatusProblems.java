@@ -22,11 +22,6 @@ import java.util.regex.Pattern;
  */
 final class StatusProblems {
 
-    /** The schema of one problem. */
-    static final JsonSchema SCHEMA = MemberProblem.schema()
-            .field("member", JsonSchema.string().nullable())
-            .named("StatusProblem");
-
     static final String LEAVE_FAILED = "the node could not leave its cluster";
 
     private static final String SHARDS = BuiltInReason.SHARDS.label();
@@ -186,5 +181,12 @@ final class StatusProblems {
                 .flatMap(summary -> summary.details().stream())
                 .flatMap(details -> details.problems().stream())
                 .toList();
+    }
+
+    /** The schema of one problem. */
+    static JsonSchema schema() {
+        return MemberProblem.schema()
+                .field("member", JsonSchema.string().nullable())
+                .named("StatusProblem");
     }
 }

@@ -13,6 +13,7 @@ import dev.outrigger.http.Permission;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.naming.LibraryNames;
@@ -28,36 +29,6 @@ import java.util.stream.Stream;
 public final class StatusRoute implements Handler {
 
     private static final String LEAVE_FAILED = "leave_failed";
-
-    private static final Operation OPERATION = Operation.of("status")
-            .responses(
-                    200,
-                    "The status of the node and its cluster.",
-                    Response.JSON,
-                    JsonSchema.object()
-                            .field("health", OverallStatus.SCHEMA)
-                            .field("message", JsonSchema.string())
-                            .field("auth_enabled", JsonSchema.bool())
-                            .field("swarm_mode", JsonSchema.bool())
-                            .field("secret_store", JsonSchema.object().field("stale", JsonSchema.bool()))
-                            .field("node_id", JsonSchema.string())
-                            .field("version", JsonSchema.string())
-                            .field("outrigger_version", JsonSchema.string())
-                            .field("uptime_seconds", JsonSchema.integer())
-                            .field("lifecycle", lifecycleSchema())
-                            .field("cluster", ClusterHealthJson.SCHEMA.nullable())
-                            .field("ready", JsonSchema.bool())
-                            .field("may_write", JsonSchema.bool())
-                            .field(LibraryNames.FIELD, LibraryNames.SCHEMA)
-                            .optional("maintenance", JsonSchema.bool())
-                            .optional("headline", JsonSchema.string())
-                            .optional("problems", JsonSchema.listOf(StatusProblems.SCHEMA))
-                            .optional("previous_run", PreviousRun.SCHEMA)
-                            .field("live", JsonSchema.bool())
-                            .field("takes_traffic", JsonSchema.bool())
-                            .field("traffic_reasons", JsonSchema.listOf(JsonSchema.string()))
-                            .optional("traffic_message", JsonSchema.string())
-                            .named("Status"));
 
     private final String outriggerVersion = OutriggerVersion.get();
     private final Node node;
@@ -130,8 +101,23 @@ public final class StatusRoute implements Handler {
         return Route.get(prefix + "/status")
                 .lane(Lane.LOOP)
                 .summary("The status of the node and its cluster")
-                .describedBy(OPERATION)
-                .handledBy(new StatusRoute(node, latest, cluster, times, leaveHasFailed, secretsAreStale));
+                .describedBy(StatusRoute::operation)
+                .handledBy(new LazyHandler(() -> {
+                    loadClasses();
+                    return new StatusRoute(node, latest, cluster, times, leaveHasFailed, secretsAreStale);
+                }));
+    }
+
+    /** Loads what this route and {@link StatusText} use on the event loop. */
+    public static void loadClasses() {
+        LazyHandler.loadClasses(List.of(
+                ClusterHealth.class,
+                ClusterHealthJson.class,
+                Headline.class,
+                LibraryNames.class,
+                OverallHealth.class,
+                OverallStatus.class,
+                StatusProblems.class));
     }
 
     @Override
@@ -199,5 +185,37 @@ public final class StatusRoute implements Handler {
 
     static String lifecycle(Lifecycle lifecycle, boolean leaveHasFailed) {
         return lifecycle == Lifecycle.DRAINING && leaveHasFailed ? LEAVE_FAILED : lifecycle.label();
+    }
+
+    private static Operation operation() {
+        return Operation.of("status")
+                .responses(
+                        200,
+                        "The status of the node and its cluster.",
+                        Response.JSON,
+                        JsonSchema.object()
+                                .field("health", OverallStatus.schema())
+                                .field("message", JsonSchema.string())
+                                .field("auth_enabled", JsonSchema.bool())
+                                .field("swarm_mode", JsonSchema.bool())
+                                .field("secret_store", JsonSchema.object().field("stale", JsonSchema.bool()))
+                                .field("node_id", JsonSchema.string())
+                                .field("version", JsonSchema.string())
+                                .field("outrigger_version", JsonSchema.string())
+                                .field("uptime_seconds", JsonSchema.integer())
+                                .field("lifecycle", lifecycleSchema())
+                                .field("cluster", ClusterHealthJson.schema().nullable())
+                                .field("ready", JsonSchema.bool())
+                                .field("may_write", JsonSchema.bool())
+                                .field(LibraryNames.FIELD, LibraryNames.schema())
+                                .optional("maintenance", JsonSchema.bool())
+                                .optional("headline", JsonSchema.string())
+                                .optional("problems", JsonSchema.listOf(StatusProblems.schema()))
+                                .optional("previous_run", PreviousRun.schema())
+                                .field("live", JsonSchema.bool())
+                                .field("takes_traffic", JsonSchema.bool())
+                                .field("traffic_reasons", JsonSchema.listOf(JsonSchema.string()))
+                                .optional("traffic_message", JsonSchema.string())
+                                .named("Status"));
     }
 }

@@ -8,19 +8,27 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.MetricsFeature;
+import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
+import dev.outrigger.metrics.internal.collect.CallNode;
+import dev.outrigger.metrics.internal.collect.CollectionRun;
+import dev.outrigger.metrics.internal.collect.SourceRun;
+import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.EventLoopScheduler.Timer;
 import dev.outrigger.ops.LaneExecutor;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,20 +41,6 @@ import org.jspecify.annotations.Nullable;
 public final class MetricsRoute implements NonBlockingHandler {
 
     private static final Log LOG = Log.of("outrigger.metrics");
-
-    private static final Operation OPERATION = Operation.of("metrics")
-            .query("name[]", JsonSchema.listOf(JsonSchema.string()), "Returns only these metrics.")
-            .header(ScrapeRequest.TIMEOUT_HEADER, JsonSchema.number(), "The timeout of the scrape in seconds.")
-            .responses(200, "The metrics, in the format that Accept prefers.", "text/plain", JsonSchema.string())
-            .responses(
-                    200,
-                    "The metrics, in the format that Accept prefers.",
-                    "application/openmetrics-text",
-                    JsonSchema.string())
-            .error(503, "The metrics could not be written in time, or there are too many scrapes.");
-
-    private static final Operation WITH_PROTOBUF = OPERATION.responses(
-            200, "The metrics, in the format that Accept prefers.", AcceptedFormat.PROTOBUF, JsonSchema.bytes());
 
     private static final Problem TOO_SLOW = Problem.busy(
             "The metrics could not be written within the scrape's timeout. Raise scrape_timeout in Prometheus, or"
@@ -68,12 +62,13 @@ public final class MetricsRoute implements NonBlockingHandler {
     private MetricsRoute(SharedCollector collector, EventLoopScheduler timer, Set<MetricsFeature> features) {
         this.collector = collector;
         this.timer = timer;
-        this.features = Set.copyOf(features);
+        this.features = features;
     }
 
     /**
      * Returns the route.
      *
+     * @param collector called at the first scrape
      * @param scrapeLane runs each collection, and writes the first piece of each response; if it rejects a task, the response
      *     is 503
      * @param timer watches collections, and sends the 503 to a scrape that has timed out
@@ -81,18 +76,30 @@ public final class MetricsRoute implements NonBlockingHandler {
      * @throws dev.outrigger.ops.UnsupportedLibraryException if a feature needs a library that is missing
      */
     public static Route of(
-            MetricsCollector collector,
+            Supplier<MetricsCollector> collector,
             LaneExecutor scrapeLane,
             EventLoopScheduler timer,
             LongSupplier nanoTime,
             Set<MetricsFeature> features) {
-        AcceptedFormat.requireWriters(features);
+        Set<MetricsFeature> enabled = Set.copyOf(features);
+        AcceptedFormat.requireWriters(enabled);
         return Route.get("/metrics")
                 .lane(Lane.SCRAPE)
                 .summary("Metrics for Prometheus, as text or OpenMetrics")
-                .describedBy(features.contains(MetricsFeature.PROTOBUF) ? WITH_PROTOBUF : OPERATION)
-                .handledBy(
-                        new MetricsRoute(new SharedCollector(collector, scrapeLane, timer, nanoTime), timer, features));
+                .describedBy(() -> enabled.contains(MetricsFeature.PROTOBUF) ? operationWithProtobuf() : operation())
+                .handledBy(new LazyHandler(() -> {
+                    LazyHandler.loadClasses(List.of(
+                            CallNode.class,
+                            CollectionRun.class,
+                            ExpositionFormat.class,
+                            MetricsSnapshot.class,
+                            NameFilter.class,
+                            ScrapeRequest.class,
+                            SharedCollector.class,
+                            SourceRun.class));
+                    return new MetricsRoute(
+                            new SharedCollector(collector.get(), scrapeLane, timer, nanoTime), timer, enabled);
+                }));
     }
 
     @Override
@@ -165,5 +172,27 @@ public final class MetricsRoute implements NonBlockingHandler {
         } catch (Throwable e) { // Nobody else sees what is thrown here.
             response.completeExceptionally(e);
         }
+    }
+
+    private static Operation operation() {
+        return Operation.of("metrics")
+                .query("name[]", JsonSchema.listOf(JsonSchema.string()), "Returns only these metrics.")
+                .header(ScrapeRequest.TIMEOUT_HEADER, JsonSchema.number(), "The timeout of the scrape in seconds.")
+                .responses(200, "The metrics, in the format that Accept prefers.", "text/plain", JsonSchema.string())
+                .responses(
+                        200,
+                        "The metrics, in the format that Accept prefers.",
+                        "application/openmetrics-text",
+                        JsonSchema.string())
+                .error(503, "The metrics could not be written in time, or there are too many scrapes.");
+    }
+
+    private static Operation operationWithProtobuf() {
+        return operation()
+                .responses(
+                        200,
+                        "The metrics, in the format that Accept prefers.",
+                        AcceptedFormat.PROTOBUF,
+                        JsonSchema.bytes());
     }
 }

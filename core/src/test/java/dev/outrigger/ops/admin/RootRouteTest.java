@@ -22,7 +22,7 @@ class RootRouteTest {
         RouteTable table = RouteTable.of("/ops", List.of(ready, leave));
 
         Route root = RootRoute.of(
-                "node0", "1.2", () -> table, Optional.empty(), request -> Response.text(200, "for people"));
+                "node0", "1.2", () -> table, Optional.empty(), () -> request -> Response.text(200, "for people"));
         Response answer = root.handler().handle(FakeRequest.get("/"));
 
         assertThat(ProbeClient.responseText(answer)).isEqualTo("""

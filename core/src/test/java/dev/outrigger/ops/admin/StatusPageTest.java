@@ -67,7 +67,7 @@ class StatusPageTest {
 
     private CompleteResponse root(FakeRequest request) throws Exception {
         RouteTable table = RouteTable.of("", List.of(page.filesRoute()));
-        Route root = RootRoute.of("node0", "1.2", () -> table, Optional.of(page), any -> Response.text(200, ""));
+        Route root = RootRoute.of("node0", "1.2", () -> table, Optional.of(page), () -> any -> Response.text(200, ""));
         return (CompleteResponse) root.handler().handle(request);
     }
 

@@ -297,7 +297,7 @@ class MetricsRouteTest {
             return List.of(families);
         });
         return MetricsRoute.of(
-                MetricsCollector.of("outrigger", List.of(source)), new Lane(lane), timer, clock, Set.of());
+                () -> MetricsCollector.of("outrigger", List.of(source)), new Lane(lane), timer, clock, Set.of());
     }
 
     private record Lane(Executor executor) implements LaneExecutor {

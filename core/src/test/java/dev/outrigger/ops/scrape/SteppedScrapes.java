@@ -45,7 +45,7 @@ final class SteppedScrapes implements LaneExecutor {
     private record Sleeper(long until, Semaphore wake) {}
 
     void serve(MetricsSource... sources) {
-        route = MetricsRoute.of(MetricsCollector.of("x", List.of(sources)), this, timer, clock, Set.of());
+        route = MetricsRoute.of(() -> MetricsCollector.of("x", List.of(sources)), this, timer, clock, Set.of());
     }
 
     /** Called by the host's code. */

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A call and what came of it in one collection. Guarded by the lock of its {@link SourceRun}. */
-final class CallNode<T> {
+public final class CallNode<T> {
 
     final HostCall<T> call;
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the values of the calls
  */
-final class SourceRun<T> {
+public final class SourceRun<T> {
 
     private final SourceCalls<T> calls;
     private final RunningCalls running;

@@ -10,6 +10,7 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.http.internal.PathRoutes;
 import java.util.Optional;
 
@@ -75,10 +76,13 @@ public final class Endpoint {
 
         private static final Handler NOTHING = request -> Response.empty(204);
 
-        static OptionsHandler of(PathRoutes routes) {
+        static Handler of(PathRoutes routes) {
             Optional<Route> get = routes.route(Method.GET);
             boolean probe = get.isPresent() && get.get().access() == Access.PROBE;
-            return new OptionsHandler(probe ? get.get().handler() : NOTHING, routes.allow());
+            Handler handler = probe ? get.get().handler() : NOTHING;
+            return handler instanceof LazyHandler lazy
+                    ? new LazyHandler(() -> new OptionsHandler(lazy.load(), routes.allow()))
+                    : new OptionsHandler(handler, routes.allow());
         }
 
         @Override

@@ -1,7 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Confined to the event loop.
  */
 public final class ConnectionRegistry {
-
-    private static final Comparator<HttpConnection> EVICTION_ORDER =
-            Comparator.comparing(HttpConnection::evictionPriority).thenComparingLong(HttpConnection::stateSinceNanos);
 
     private static final int MAX_LONG_LIVED = 64;
 
@@ -48,12 +44,17 @@ public final class ConnectionRegistry {
     boolean closeAnIdleOne() {
         Optional<HttpConnection> victim = open.stream()
                 .filter(c -> c.evictionPriority().compareTo(EvictionPriority.REQUEST_INCOMPLETE) <= 0)
-                .min(EVICTION_ORDER);
+                .min(ConnectionRegistry::compareForEviction);
         victim.ifPresent(connection -> {
             open.remove(connection);
             connection.close();
         });
         return victim.isPresent();
+    }
+
+    private static int compareForEviction(HttpConnection one, HttpConnection other) {
+        int byPriority = one.evictionPriority().compareTo(other.evictionPriority());
+        return byPriority != 0 ? byPriority : Long.compare(one.stateSinceNanos(), other.stateSinceNanos());
     }
 
     /** Called when a batch of waiting connections has been accepted. */
@@ -85,7 +86,7 @@ public final class ConnectionRegistry {
     private HttpConnection evictionCandidate(HttpConnection latest) {
         return open.stream()
                 .filter(c -> c != latest && c.evictionPriority() != EvictionPriority.NEVER)
-                .min(EVICTION_ORDER)
+                .min(ConnectionRegistry::compareForEviction)
                 .orElse(latest);
     }
 

@@ -9,6 +9,7 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.internal.http1.RequestHead;
@@ -38,6 +39,28 @@ final class HandlerInvoker {
 
     /** Calls a handler and sends its response. */
     void invoke(Route route, RequestHead head) {
+        boolean loads = route.handler() instanceof LazyHandler lazy && !lazy.isLoaded() && tryLoad(lazy, route, head);
+        if (!loads) {
+            call(route, head);
+        }
+    }
+
+    /** Returns false if no thread can load the handler. The event loop then does that itself, which is better than no answer. */
+    private boolean tryLoad(LazyHandler handler, Route route, RequestHead head) {
+        Runnable load = () -> {
+            try {
+                handler.load();
+            } catch (RuntimeException | Error e) { // The next request tries again.
+                responseWriter.continueOnEventLoop(
+                        () -> responseWriter.send(context.dispatcher().errorResponse(head, e)));
+                return;
+            }
+            responseWriter.continueOnEventLoop(() -> call(route, head));
+        };
+        return context.workerPools().loader().tryExecute(() -> responseWriter.runOrReset(load));
+    }
+
+    private void call(Route route, RequestHead head) {
         if (route.access() == Access.WRITE) {
             boolean full = context.auditBacklog().isFull();
             responseWriter.send(full ? logFullResponse(head) : new AuditedInvocation(route, head).start());

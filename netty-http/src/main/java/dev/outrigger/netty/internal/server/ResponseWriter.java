@@ -84,6 +84,18 @@ final class ResponseWriter {
                 response);
     }
 
+    /** Has the event loop run a task that answers the current request, unless the client has left. Safe for any thread. */
+    void continueOnEventLoop(Runnable task) {
+        runOnEventLoop(
+                () -> {
+                    if (!connection.isClosed()) {
+                        task.run();
+                        sendBuffer.flush();
+                    }
+                },
+                null);
+    }
+
     /** Runs a task that answers the current request. If it fails, the connection is reset with the next tick. Safe for any thread. */
     void runOrReset(Runnable task) {
         try {

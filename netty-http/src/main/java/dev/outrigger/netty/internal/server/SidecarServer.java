@@ -1,13 +1,21 @@
 package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.accesslog.AccessEvent;
+import dev.outrigger.accesslog.CallerInfo;
+import dev.outrigger.accesslog.ClientStats;
+import dev.outrigger.accesslog.LatencyBuckets;
 import dev.outrigger.accesslog.LogSubject;
 import dev.outrigger.accesslog.Outcome;
 import dev.outrigger.http.IpAddress;
+import dev.outrigger.http.Permission;
+import dev.outrigger.http.Principal;
+import dev.outrigger.http.RequestNotes;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.SidecarStartException;
 import dev.outrigger.netty.internal.dispatch.Endpoint;
 import dev.outrigger.netty.internal.http1.EncodedResponse;
+import dev.outrigger.netty.internal.http1.FramingHeaders;
+import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import dev.outrigger.netty.internal.http1.RequestParser;
 import io.netty.channel.EventLoop;
@@ -83,22 +91,37 @@ public final class SidecarServer {
         return server;
     }
 
-    /** Returns the classes with a static initialiser that the first request needs. They must not meet a full heap. */
+    /** Returns the classes that the first request needs. The event loop should not have to read them, and their initialisers must not meet a full heap. */
     public static List<Class<?>> classesOfARequest() {
         return List.of(
                 AccessEvent.class,
+                CallerInfo.class,
+                ClientStats.class,
                 ClientTimeouts.class,
+                ConnectionCloser.class,
                 ConnectionState.class,
+                ConnectionTasks.class,
                 EncodedResponse.class,
                 Endpoint.class,
+                FramingHeaders.class,
+                HandlerInvoker.class,
                 HttpConnection.class,
+                HttpExchange.class,
                 IpAddress.class,
+                LatencyBuckets.class,
                 LogSubject.class,
                 Outcome.class,
+                Permission.class,
+                Principal.class,
+                ReceiveBuffer.class,
+                RemotePeer.class,
                 RequestHead.class,
+                RequestNotes.class,
                 RequestParser.class,
                 ResponseWriter.class,
-                SendBuffer.class);
+                SendBuffer.class,
+                SlowReaderDetector.class,
+                Ticker.class);
     }
 
     private void startPeriodicTasks() {

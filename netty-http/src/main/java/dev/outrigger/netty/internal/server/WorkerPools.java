@@ -8,8 +8,14 @@ public final class WorkerPools {
     private static final int THREADS = 2;
     private static final int MAX_QUEUED = 64;
 
+    /** One for each connection that a sidecar can have. */
+    private static final int MAX_QUEUED_LOADS = 256;
+
     private final WorkerPool scrape = new WorkerPool("scrape", THREADS, MAX_QUEUED);
     private final WorkerPool ops = new WorkerPool("ops", THREADS, MAX_QUEUED);
+
+    /** Never calls the host, so the status page also loads while the lanes hang. */
+    private final WorkerPool load = new WorkerPool("load", 1, MAX_QUEUED_LOADS);
 
     /** Returns the pool of a lane; {@link Lane#LOOP} has none. */
     public WorkerPool of(Lane lane) {
@@ -20,6 +26,11 @@ public final class WorkerPools {
         };
     }
 
+    /** Returns the pool that loads handlers for the event loop. */
+    WorkerPool loader() {
+        return load;
+    }
+
     /** Returns whether the caller is a thread of a lane, for example in a handler. */
     public boolean isCalledOnWorker() {
         return scrape.isCalledOnWorker() || ops.isCalledOnWorker();
@@ -28,5 +39,6 @@ public final class WorkerPools {
     public void close() {
         scrape.close();
         ops.close();
+        load.close();
     }
 }

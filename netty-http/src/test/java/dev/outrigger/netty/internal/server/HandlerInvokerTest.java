@@ -3,17 +3,20 @@ package dev.outrigger.netty.internal.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.http.Access;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.netty.internal.http1.RequestIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,6 +36,8 @@ final class HandlerInvokerTest {
     private final CountDownLatch held = new CountDownLatch(1);
     private final AtomicInteger handled = new AtomicInteger();
     private final AtomicReference<Handler> handler = new AtomicReference<>(r -> Response.text(200, ""));
+    private final List<String> loaders = new CopyOnWriteArrayList<>();
+    private volatile Runnable whileLoading = () -> {};
     private final TestServer server = TestServer.withRoutes(
             TestServer.PING_ROUTE,
             Route.get("/loop").lane(Lane.LOOP).handledBy(r -> handler.get().handle(r)),
@@ -41,6 +46,7 @@ final class HandlerInvokerTest {
             Route.writing(Method.PUT, "/write").handledBy(r -> handler.get().handle(r)),
             Route.get("/thread-non-blocking").lane(Lane.OPS).handledBy((NonBlockingHandler)
                     HandlerInvokerTest::threadName),
+            Route.get("/lazy").access(Access.PROBE).lane(Lane.LOOP).handledBy(new LazyHandler(this::load)),
             Route.get("/thread-loop").lane(Lane.LOOP).handledBy(HandlerInvokerTest::threadName),
             Route.get("/thread-ops").lane(Lane.OPS).handledBy(HandlerInvokerTest::threadName),
             Route.get("/thread-scrape").lane(Lane.SCRAPE).handledBy(HandlerInvokerTest::threadName));
@@ -49,6 +55,12 @@ final class HandlerInvokerTest {
     void close() {
         held.countDown();
         server.close();
+    }
+
+    private Handler load() {
+        loaders.add(Thread.currentThread().getName());
+        whileLoading.run();
+        return HandlerInvokerTest::threadName;
     }
 
     private static Response threadName(Object request) {
@@ -69,6 +81,40 @@ final class HandlerInvokerTest {
     @Test
     void aHandlerThatOnlyHandsItsWorkOnRunsOnTheEventLoop() {
         assertThat(server.exchange(get("/thread-non-blocking"))).contains("\r\n\r\noutrigger-loop");
+    }
+
+    @Test
+    void aLazyHandlerIsLoadedOnceWhileTheEventLoopGoesOn() {
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        whileLoading = read::join;
+        try (RawClient pipelining =
+                        server.connect().send("GET /lazy HTTP/1.1\r\nHost: a\r\n\r\n" + TestServer.LAST_PING);
+                RawClient keptAlive = server.connect().send("GET /lazy HTTP/1.1\r\nHost: a\r\n\r\n")) {
+            server.connect().send(get("/lazy")).close();
+            await().until(() -> !loaders.isEmpty());
+            assertThat(server.exchange(TestServer.LAST_PING)).isEqualTo(ExpectedResponses.LAST_PONG);
+            read.complete(true);
+
+            assertThat(pipelining.readToEnd()).endsWith("outrigger-loop" + ExpectedResponses.LAST_PONG);
+            assertThat(keptAlive.readUntil("outrigger-loop")).startsWith("HTTP/1.1 200 ");
+            assertThat(loaders).containsExactly("outrigger-load-1");
+        } finally {
+            read.complete(true);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET", "HEAD", "OPTIONS"})
+    void aLazyHandlerThatCouldNotBeLoadedIsLoadedForTheNextRequest(String method) {
+        String request = get("/lazy").replace("GET", method);
+        whileLoading = () -> {
+            throw new OutOfMemoryError("for a test");
+        };
+        assertThat(server.exchange(request)).startsWith("HTTP/1.1 500 ");
+
+        whileLoading = () -> {};
+        assertThat(server.exchange(request)).startsWith("HTTP/1.1 200 ");
+        assertThat(loaders).containsExactly("outrigger-load-1", "outrigger-load-1");
     }
 
     @Test
@@ -96,6 +142,7 @@ final class HandlerInvokerTest {
         assertThat(server.exchange(TestServer.LAST_PING)).isEqualTo(ExpectedResponses.LAST_PONG);
         assertThat(server.exchange(get("/thread-scrape"))).contains("outrigger-scrape-");
         assertThat(server.exchange(get("/thread-non-blocking"))).startsWith("HTTP/1.1 503 ");
+        assertThat(server.exchange(get("/lazy"))).startsWith("HTTP/1.1 200 ");
 
         held.countDown();
         for (RawClient client : clients) {
