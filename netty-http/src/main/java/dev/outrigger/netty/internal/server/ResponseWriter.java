@@ -173,8 +173,9 @@ final class ResponseWriter {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // The first equals() of a record initialises classes of the JDK.
     private void sendAwaited(AsyncResponse async, @Nullable Response response, @Nullable Throwable failure) {
-        if (async.equals(pendingResponse)) {
+        if (async == pendingResponse) {
             pendingResponse = null;
             send(context.dispatcher().toResponse(parser.head(), response, failure));
             sendBuffer.flush();
