@@ -22,6 +22,7 @@ public final class LazyHandler implements NonBlockingHandler {
     }
 
     /** For a factory: loads classes that only the requests of its handler use, with those nested in them. */
+    @SuppressWarnings("ReturnValueIgnored") // Asking for the members loads them.
     public static void loadClasses(List<Class<?>> classes) {
         classes.forEach(Class::getNestMembers);
     }
