@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Describes a failure that did not happen, so that the JVM initialises all classes that this needs while there is memory.
@@ -33,6 +34,13 @@ public final class FailureWarmUp {
         initialize(List.of(Permitted.class));
         describeChanges(CheckOptions.readiness());
         return describeChanges(CheckOptions.liveness());
+    }
+
+    /** Initialises the JDK's classes for comparing records and for searching a stream, which a healthy node may not have needed yet. */
+    @SuppressWarnings("ReturnValueIgnored")
+    public static void compareRecords() {
+        Stream.of(new ShardFault(ShardFault.Kind.HUNG, NAME))
+                .anyMatch(new ShardFault(ShardFault.Kind.FAILED, NAME)::equals);
     }
 
     /** Initialises classes that a probe needs, with those nested in them. */

@@ -32,6 +32,7 @@ final class ShardChanges implements ShardObserver {
 
         private final int[] before = known.ids();
         private int[] ids = before;
+        private boolean copied;
         private int size;
         private int arrived;
 
@@ -44,9 +45,10 @@ final class ShardChanges implements ShardObserver {
                 long term,
                 long commitIndex,
                 long lastApplied) {
-            if (ids != before || size == ids.length || ids[size] != id) {
-                if (ids == before || size == ids.length) {
+            if (copied || size == ids.length || ids[size] != id) {
+                if (!copied || size == ids.length) {
                     ids = Arrays.copyOf(ids, Math.max(before.length, size + size / 2 + 1));
+                    copied = true;
                 }
                 ids[size] = id;
                 arrived += Arrays.binarySearch(before, id) < 0 ? 1 : 0;

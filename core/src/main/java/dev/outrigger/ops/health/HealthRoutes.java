@@ -251,6 +251,7 @@ public final class HealthRoutes {
             HealthText.ready("ready", report, DetailLevel.FULL, report.warnings());
             HealthText.health("health", report, DetailLevel.FULL, report.warnings());
         }
+        FailureWarmUp.compareRecords();
     }
 
     private ProbeHandler handler(Probe probe) {
