@@ -148,6 +148,7 @@ judge() { awk "BEGIN { printf \"%s: %.2f (expected: %s)\n\", \"$1\", $2, \"$3\";
 
 part_floor() {
     local round
+    rm -f "$work"/*.cpu
     javac -d "$work/floor" examples/benchmarks/src/main/java/dev/outrigger/example/bench/metrics/AttributeReader.java
     echo 'Premain-Class: dev.outrigger.example.bench.metrics.AttributeReader' >"$work/manifest"
     jar --create --file "$work/floor.jar" --manifest "$work/manifest" -C "$work/floor" .
@@ -162,6 +163,7 @@ part_floor() {
 
 part_scrapes() {
     local variant
+    rm -f "$work"/*.cpu
     echo "$scrapes scrapes after $warm_ups"
     for variant in agent exporter agent-cached exporter-cached preset; do measure_scrapes $variant; done
     judge "CPU for a scrape, against jmx_exporter without its cache" "$(median agent.cpu) / $(median exporter.cpu)" '<= 0.1'

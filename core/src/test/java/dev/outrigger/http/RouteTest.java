@@ -3,6 +3,7 @@ package dev.outrigger.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -11,6 +12,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RouteTest {
 
     private static final Handler HANDLER = request -> Response.empty(204);
+
+    @Test
+    void aSuppliedDescriptionIsCreatedWhenItIsReadAndAgainOnlyAfterAFailure() {
+        AtomicInteger calls = new AtomicInteger();
+        Route route = Route.get("/quotas")
+                .describedBy(() -> {
+                    if (calls.incrementAndGet() == 1) {
+                        throw new IllegalStateException("on purpose");
+                    }
+                    return Operation.of("quotas");
+                })
+                .handledBy(request -> Response.empty(204));
+        assertThat(calls).hasValue(0);
+
+        assertThatThrownBy(route.operation()::tag).hasMessage("on purpose");
+        assertThat(route.operation().tag()).isEqualTo("quotas");
+        assertThat(route.operation().responses()).isEmpty();
+        assertThat(calls).hasValue(2);
+    }
 
     @Test
     void aGetRouteRequiresThePermissionToReadByDefault() {

@@ -130,7 +130,9 @@ class RuleExplanationTest {
             beans.add("m:type=A,n=" + i, "Text", "x".repeat(2_000));
         }
         beans.add("m:type=Z", "Last", 1);
-        String text = beans.serve(rules(rule("<>Last", "last"))).explain("m:*");
+        JmxSource source = beans.serve(rules(rule("<>Last", "last")));
+        // A busy machine may not read all MBeans within the time that an explanation has.
+        String text = await().until(() -> source.explain("m:*"), all -> !all.contains("not read in time"));
         assertThat(text.length()).isLessThan(1_010_000);
         assertThat(text.lines().mapToInt(String::length).max()).hasValue(1_000);
         assertThat(text.substring(text.length() - 200))

@@ -43,7 +43,7 @@ public final class FailureWarmUp {
                 .anyMatch(new ShardFault(ShardFault.Kind.FAILED, NAME)::equals);
     }
 
-    /** Initialises classes that a probe needs, with those nested in them. */
+    /** Initialises classes that the event loop needs, with those nested in them. */
     public static void initialize(List<Class<?>> classes) {
         for (Class<?> outer : classes) {
             for (Class<?> member : outer.getNestMembers()) {

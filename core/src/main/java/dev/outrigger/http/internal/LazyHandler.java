@@ -21,12 +21,6 @@ public final class LazyHandler implements NonBlockingHandler {
         this.handler = new Lazy<>(factory);
     }
 
-    /** For a factory: loads classes that only the requests of its handler use, with those nested in them. */
-    @SuppressWarnings("ReturnValueIgnored") // Asking for the members loads them.
-    public static void loadClasses(List<Class<?>> classes) {
-        classes.forEach(Class::getNestMembers);
-    }
-
     /** Loads the handlers of routes now if the host may have wrapped them, since the server cannot see through a wrapper. */
     public static void loadIfWrapped(List<Route> routes, List<Route> edited) {
         List<Handler> handlers = routes.stream().map(Route::handler).toList();

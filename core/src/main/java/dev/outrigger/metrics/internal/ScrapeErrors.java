@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScrapeErrors {
 
-    private static final Log LOG = Log.of("outrigger.metrics");
+    /** Only the name: this class is first used by a request, and a static initialiser that meets a full heap fails for good. */
+    private static final String LOGGER = "outrigger.metrics";
 
     private static final String OUT_OF_MEMORY =
             ", because the JVM is out of memory. Give it more, or serve fewer series";
@@ -76,7 +77,7 @@ final class ScrapeErrors {
         Throwable error = cause instanceof RuntimeErrorException wrapper ? wrapper.getTargetError() : cause;
         boolean memory = error instanceof OutOfMemoryError;
         if (errors != null && errors.fail(failure, memory)) {
-            LogEntry.warn(LOG)
+            LogEntry.warn(Log.of(LOGGER))
                     .with("source", failure.source())
                     .with("subject", failure.subject())
                     .cause(cause)
@@ -88,7 +89,7 @@ final class ScrapeErrors {
     private void recordSuccess(Failure failure) {
         SourceErrors errors = sources.get(failure.source());
         if (errors != null && errors.recover(failure)) {
-            LogEntry.info(LOG)
+            LogEntry.info(Log.of(LOGGER))
                     .with("source", failure.source())
                     .with("subject", failure.subject())
                     .log(failure.name() + ": metrics source recovered");

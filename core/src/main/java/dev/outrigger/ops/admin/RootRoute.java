@@ -1,5 +1,6 @@
 package dev.outrigger.ops.admin;
 
+import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Handler;
@@ -46,7 +47,7 @@ public final class RootRoute {
     }
 
     private static Handler handler(byte[] document, Optional<StatusPage> page, Handler verbose) {
-        LazyHandler.loadClasses(List.of(AcceptMatch.class, QualityValue.class));
+        FailureWarmUp.initialize(List.of(AcceptMatch.class, QualityValue.class));
         CompleteResponse json = Response.json(200, document).withHeader("Vary", "Accept");
         Optional<CompleteResponse> html = page.map(shown -> shown.document().withHeader("Vary", "Accept"));
         return request -> {

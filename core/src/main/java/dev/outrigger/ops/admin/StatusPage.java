@@ -74,7 +74,7 @@ public final class StatusPage {
     private final Map<String, CompleteResponse> backupFiles = new HashMap<>();
 
     /**
-     * Reads the document, so that a jar without resources fails the start, and the files of backups. The first request for a file reads the others.
+     * Reads the document and the files of backups, and checks that the other files exist. The first request for a file reads those.
      *
      * @param pathPrefix the prefix of all paths; empty by default
      * @param adminPrefix the path prefix of the admin API, such as {@code /api/v1}
@@ -93,6 +93,11 @@ public final class StatusPage {
                 .replace("{admin}", adminPrefix)
                 .replace("{charts}", String.join(" ", charts));
         this.document = response("index.html", html.getBytes(UTF_8));
+        for (String file : FILES) {
+            if (StatusPage.class.getResource("page/" + file) == null) {
+                throw missing("page/" + file);
+            }
+        }
     }
 
     /** Reads the files that {@code files.txt} names. Asks a class of that jar, since it may have another class loader. */
@@ -118,12 +123,16 @@ public final class StatusPage {
     private static byte[] read(Class<?> owner, String file) {
         try (InputStream in = owner.getResourceAsStream(file)) {
             if (in == null) {
-                throw new IllegalStateException("The status page has no file " + file);
+                throw missing(file);
             }
             return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static IllegalStateException missing(String file) {
+        return new IllegalStateException("The status page has no file " + file);
     }
 
     private static CompleteResponse response(String file, byte[] content) {

@@ -4,6 +4,7 @@ import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.internal.Explanation;
+import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.http.Handler;
@@ -110,7 +111,7 @@ public final class StatusRoute implements Handler {
 
     /** Loads what this route and {@link StatusText} use on the event loop. */
     public static void loadClasses() {
-        LazyHandler.loadClasses(List.of(
+        FailureWarmUp.initialize(List.of(
                 ClusterHealth.class,
                 ClusterHealthJson.class,
                 Headline.class,

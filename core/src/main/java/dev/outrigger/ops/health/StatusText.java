@@ -49,7 +49,9 @@ import java.util.function.Supplier;
  */
 public final class StatusText implements Handler {
 
-    private static final Log LOG = Log.of("outrigger.health");
+    /** Only the name: this class is first used by a request, and a static initialiser that meets a full heap fails for good. */
+    private static final String LOGGER = "outrigger.health";
+
     private static final int MAX_MEMBERS = 20;
     private static final int MAX_STEPS = 3;
 
@@ -151,7 +153,11 @@ public final class StatusText implements Handler {
         try {
             return requireNonNull(line.get(), "the line");
         } catch (RuntimeException | Error e) {
-            LOG.warn("The line '{}' of /?verbose failed. Report this error to the developers of the host.", name, e);
+            Log.of(LOGGER)
+                    .warn(
+                            "The line '{}' of /?verbose failed. Report this error to the developers of the host.",
+                            name,
+                            e);
             return "not known, because the code for this line has failed; the outrigger.health log has its error";
         }
     }

@@ -7,8 +7,9 @@ import dev.outrigger.log.Log;
 /** Logs that scrapes fail for lack of memory, once until one is complete again. Safe for any thread. */
 final class MemoryWarning {
 
-    private static final Log LOG = Log.of("outrigger.metrics");
-    private static final Problem NO_MEMORY = Problem.busy(
+    // Not static: this class is first used by a scrape, and a static initialiser that meets a full heap fails for good.
+    private final Log log = Log.of("outrigger.metrics");
+    private final Problem noMemory = Problem.busy(
             "The node has too little memory for the scrape. Give the JVM more memory, or serve fewer series.", 1);
 
     private volatile boolean logged;
@@ -16,13 +17,13 @@ final class MemoryWarning {
     /** Returns the exception that ends the scrape. */
     ProblemException report(OutOfMemoryError error) {
         if (!logged) {
-            LOG.warn(
+            log.warn(
                     "A scrape failed, because the JVM is out of memory (" + error.getMessage()
                             + "). Give the JVM more of what it lacks, or serve fewer series.",
                     error);
             logged = true; // Only now, since the warning needs memory too.
         }
-        return NO_MEMORY.asException();
+        return noMemory.asException();
     }
 
     void scrapeCompleted() {

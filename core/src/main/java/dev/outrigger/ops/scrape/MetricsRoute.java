@@ -1,5 +1,6 @@
 package dev.outrigger.ops.scrape;
 
+import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
@@ -88,7 +89,7 @@ public final class MetricsRoute implements NonBlockingHandler {
                 .summary("Metrics for Prometheus, as text or OpenMetrics")
                 .describedBy(() -> enabled.contains(MetricsFeature.PROTOBUF) ? operationWithProtobuf() : operation())
                 .handledBy(new LazyHandler(() -> {
-                    LazyHandler.loadClasses(List.of(
+                    FailureWarmUp.initialize(List.of(
                             CallNode.class,
                             CollectionRun.class,
                             ExpositionFormat.class,
