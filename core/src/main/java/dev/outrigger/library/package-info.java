@@ -1,4 +1,4 @@
-/** What the host provides: its libraries, with the lowest versions that work, and its permissions. */
+/** The libraries that a host brings, and the lowest versions of them that work. */
 @NullMarked
 package dev.outrigger.library;
 

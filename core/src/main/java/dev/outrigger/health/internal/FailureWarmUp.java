@@ -1,10 +1,10 @@
 package dev.outrigger.health.internal;
 
+import dev.outrigger.concurrent.Permitted;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.Lifecycle;
-import dev.outrigger.library.Permitted;
 import dev.outrigger.shard.ShardCounts;
 import dev.outrigger.shard.ShardStatus;
 import java.net.URI;

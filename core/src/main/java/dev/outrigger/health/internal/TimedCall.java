@@ -1,6 +1,6 @@
 package dev.outrigger.health.internal;
 
-import dev.outrigger.library.Permitted;
+import dev.outrigger.concurrent.Permitted;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

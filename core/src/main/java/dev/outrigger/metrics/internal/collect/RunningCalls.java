@@ -1,6 +1,6 @@
 package dev.outrigger.metrics.internal.collect;
 
-import dev.outrigger.library.Permitted;
+import dev.outrigger.concurrent.Permitted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.outrigger.metrics.internal.jmx;
 
-import dev.outrigger.library.Permitted;
+import dev.outrigger.concurrent.Permitted;
 import dev.outrigger.metrics.internal.jmx.RuleAttributes.Slot;
 import dev.outrigger.metrics.internal.jmx.RuleAttributes.Use;
 import dev.outrigger.metrics.internal.jmx.RuleAttributes.Value;

@@ -1,4 +1,4 @@
-package dev.outrigger.library;
+package dev.outrigger.concurrent;
 
 import java.util.Optional;
 import java.util.function.Supplier;
