@@ -1,4 +1,4 @@
-/** Background threads, for the other packages of this project. */
+/** Background threads, lazy values and calls that a security manager may refuse, for the other packages of this project. */
 @NullMarked
 package dev.outrigger.concurrent;
 

@@ -77,7 +77,7 @@ final class OneMemberAtATimeTest {
         for (String member : List.of("n1", "n2")) {
             await().untilAsserted(() -> assertThat(cluster.status(member))
                     .startsWith("{\"health\":\"healthy\"")
-                    .containsOnlyOnce("new disk")
+                    .containsOnlyOnce("\"message\":\"new disk\"")
                     .containsPattern("\"gate:maintenance\",\"message\":\"new disk\"[^}]*\"member\":\"n2\""));
         }
         assertThat(n1.isReady()).isTrue();

@@ -38,7 +38,7 @@ public final class AttributeReader {
         this.rules = rules;
     }
 
-    /** @param option {@code PORT:FILE}, where the file has the pattern of a rule in each line */
+    /** Starts the server. The option is {@code PORT:FILE}, where the file has the pattern of a rule in each line. */
     public static void premain(String option) throws IOException {
         String[] parts = option.split(":", 2);
         AttributeReader reader =
