@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class HandlerInvoker {
 
+    private static final Log LOG = Log.of("outrigger.http");
+
     private final ServerContext context;
     private final Channel channel;
     private final ResponseWriter responseWriter;
@@ -51,13 +53,21 @@ final class HandlerInvoker {
             try {
                 handler.load();
             } catch (RuntimeException | Error e) { // The next request tries again.
-                responseWriter.continueOnEventLoop(
-                        () -> responseWriter.send(context.dispatcher().errorResponse(head, e)));
+                responseWriter.continueOnEventLoop(() -> responseWriter.send(notLoadedResponse(head, e)));
                 return;
             }
             responseWriter.continueOnEventLoop(() -> call(route, head));
         };
         return context.workerPools().loader().tryExecute(() -> responseWriter.runOrReset(load));
+    }
+
+    private Response notLoadedResponse(RequestHead head, Throwable cause) {
+        if (!(cause instanceof OutOfMemoryError)) {
+            return context.dispatcher().errorResponse(head, cause);
+        }
+        LOG.warn("Request " + head.requestId() + " failed, because the JVM is out of memory.", cause);
+        return Problem.busy("The node has too little memory for this request. Give the JVM more memory.", 1)
+                .toResponse(head.requestId());
     }
 
     private void call(Route route, RequestHead head) {
@@ -128,8 +138,6 @@ final class HandlerInvoker {
      * if the response was still pending.
      */
     private final class AuditedInvocation {
-
-        private static final Log LOG = Log.of("outrigger.http");
 
         private final Route route;
         private final RequestHead head;

@@ -110,11 +110,16 @@ final class HandlerInvokerTest {
         whileLoading = () -> {
             throw new OutOfMemoryError("for a test");
         };
+        assertThat(server.exchange(request)).startsWith("HTTP/1.1 503 ").containsIgnoringCase("Retry-After: 1");
+
+        whileLoading = () -> {
+            throw new IllegalStateException("for a test");
+        };
         assertThat(server.exchange(request)).startsWith("HTTP/1.1 500 ");
 
         whileLoading = () -> {};
         assertThat(server.exchange(request)).startsWith("HTTP/1.1 200 ");
-        assertThat(loaders).containsExactly("outrigger-load-1", "outrigger-load-1");
+        assertThat(loaders).hasSize(3).containsOnly("outrigger-load-1");
     }
 
     @Test
