@@ -61,6 +61,7 @@ class S3FaultTest {
     private static final ObjectName NAME = new ObjectName("shard-0-users-b1.tar.zst");
     private static final byte[] SMALL = "one manifest".getBytes(UTF_8);
     private static final byte[] LARGE = ObjectStoreContract.content(9 * 1024 * 1024);
+    private static final List<Fault> STALLS = List.of(Fault.STALLED, Fault.REPLY_STALLED);
     private static final AtomicInteger LOCATION_COUNT = new AtomicInteger();
     private static final AtomicReference<S3Proxy> SERVER = new AtomicReference<>();
 
@@ -107,10 +108,24 @@ class S3FaultTest {
         attempts(5);
     }
 
-    /** Opens the store behind the proxy. The number of attempts leaves room for timeouts on a slow machine. */
+    /** Opens the store behind the proxy, with a timeout that a slow machine does not reach. */
     private void attempts(int attempts) {
+        open(attempts, Duration.ofSeconds(30));
+    }
+
+    /** Shortens the timeout only if the test has to wait for it. The number of attempts leaves room for further timeouts. */
+    private void reopenFor(Fault fault, int attempts, Duration timeoutOfAStall) {
+        faulty.close();
+        if (STALLS.contains(fault)) {
+            open(attempts, timeoutOfAStall);
+        } else {
+            attempts(attempts);
+        }
+    }
+
+    private void open(int attempts, Duration timeout) {
         faulty = S3ProxyClients.connect(S3ProxyClients.settings(proxy.endpoint())
-                .requestTimeout(Duration.ofSeconds(1))
+                .requestTimeout(timeout)
                 .attempts(attempts)
                 .build());
         store = new S3Store(faulty, location);
@@ -132,8 +147,7 @@ class S3FaultTest {
     /** All faults except those that only take long. */
     static Stream<Arguments> lastingFaultsOfLargeWrites() {
         return faultsOfLargeWrites()
-                .filter(each -> each.get()[0] == RequestType.COMPLETE
-                        || !List.of(Fault.STALLED, Fault.REPLY_STALLED).contains(each.get()[1]));
+                .filter(each -> each.get()[0] == RequestType.COMPLETE || !STALLS.contains(each.get()[1]));
     }
 
     static Stream<Arguments> faultsOfLargeWrites() {
@@ -187,6 +201,7 @@ class S3FaultTest {
     @ParameterizedTest
     @MethodSource("faultsOfSmallWrites")
     void aSmallWriteOutlivesOneFault(Fault fault) throws Exception {
+        reopenFor(fault, 5, Duration.ofSeconds(1));
         proxy.plan((step, nth) -> step == RequestType.PUT && nth == 1 ? fault : Fault.NONE);
         StoredObject written = store.putIfAbsent(NAME, SMALL);
         assertThat(direct.stat(NAME)).contains(written);
@@ -196,8 +211,7 @@ class S3FaultTest {
     @ParameterizedTest
     @MethodSource("faultsOfSmallWrites")
     void aSmallWriteIsWholeOrNotThereUnderALastingFault(Fault fault) throws Exception {
-        faulty.close();
-        attempts(2);
+        reopenFor(fault, 2, Duration.ofSeconds(1));
         proxy.plan((step, nth) -> step == RequestType.PUT ? fault : Fault.NONE);
         wholeOrNotThere(SMALL, () -> store.putIfAbsent(NAME, SMALL));
     }
@@ -205,6 +219,7 @@ class S3FaultTest {
     @ParameterizedTest
     @MethodSource("faultsOfLargeWrites")
     void aLargeWriteOutlivesOneFault(RequestType at, Fault fault) throws Exception {
+        reopenFor(fault, 5, Duration.ofSeconds(4)); // On a busy machine, a part takes more than a second.
         proxy.plan((step, nth) -> step == at && nth == 1 ? fault : Fault.NONE);
         StoredObject written = write(store, LARGE);
         assertThat(direct.stat(NAME)).contains(written);
@@ -214,8 +229,7 @@ class S3FaultTest {
     @ParameterizedTest
     @MethodSource("lastingFaultsOfLargeWrites")
     void aLargeWriteIsWholeOrNotThereUnderALastingFault(RequestType at, Fault fault) throws Exception {
-        faulty.close();
-        attempts(2);
+        reopenFor(fault, 2, Duration.ofSeconds(1));
         proxy.plan((step, nth) -> step == at ? fault : Fault.NONE);
         wholeOrNotThere(LARGE, () -> write(store, LARGE));
     }
@@ -343,6 +357,7 @@ class S3FaultTest {
 
     @Test
     void aStallingServerCausesATimeout() throws Exception {
+        reopenFor(Fault.STALLED, 5, Duration.ofSeconds(1));
         proxy.plan((step, nth) -> Fault.STALLED);
         assertThatThrownBy(() -> store.list("", "", 1))
                 .isInstanceOf(IOException.class)
