@@ -38,6 +38,9 @@ final class LogFilesTest {
         try (NodeProcess node =
                 NodeProcess.start(directory, "--token=" + TOKEN, "--keystore-password-file=" + password)) {
             String base = "http://127.0.0.1:" + node.opsPort();
+            assertThat(send(base, "GET", "/openapi.yaml?token=" + QUERY, "", TOKEN))
+                    .isEqualTo(200);
+            // A successful scrape gets no line at the default level, like a probe.
             assertThat(send(base, "GET", "/metrics?token=" + QUERY, "", TOKEN)).isEqualTo(200);
             assertThat(send(base, "GET", "/metrics?password=" + QUERY, "", WRONG_TOKEN))
                     .isEqualTo(401);
@@ -55,7 +58,10 @@ final class LogFilesTest {
                 assertThat(lines("success.log"))
                         .satisfiesExactly(
                                 line -> assertThat(line)
-                                        .contains(" INFO request_id=\"", "principal=\"operator\"", "route=\"/metrics\"")
+                                        .contains(
+                                                " INFO request_id=\"",
+                                                "principal=\"operator\"",
+                                                "route=\"/openapi.yaml\"")
                                         .contains(" status=\"200\" outcome=\"ok\""),
                                 line -> assertThat(line).contains("method=\"PUT\" route=\"/api/v1/secrets/{key}\""));
                 assertThat(lines("error.log"))
