@@ -141,10 +141,13 @@ final class FaultsTest {
     void aLogThatThrowsNeedsARepair() throws IOException {
         FaultTable.Row row = FaultTable.row("throwing log appender");
         Path trigger = Files.createFile(directory.resolve("log-fails"));
+        try {
+            node.get("/unknown"); // A quiet node logs nothing, not even its probes and scrapes.
 
-        row.awaitOn(node::get, () -> "");
-
-        Files.delete(trigger);
+            row.awaitOn(node::get, () -> "");
+        } finally {
+            Files.delete(trigger);
+        }
         awaitGreen();
     }
 
