@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alert rules of {@code examples/observability}, without Prometheus. */
-@Tag("slow")
 class AlertRulesTest {
 
     private static final Path CASES = Prometheus.FILES.resolve("alerts_test.yml");
@@ -35,7 +34,7 @@ class AlertRulesTest {
                 .map(line -> line.substring("- alert: ".length()))
                 .toList();
 
-        assertThat(alerts).hasSizeBetween(1, 11).allSatisfy(alert -> {
+        assertThat(alerts).hasSizeBetween(1, 12).allSatisfy(alert -> {
             assertThat(rules).contains("runbook: docs/troubleshooting.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
             assertThat(paragraphs).contains("\n### " + alert + "\n");
             assertThat(cases)
@@ -46,6 +45,7 @@ class AlertRulesTest {
 
     /** promtool evaluates each minute of several days, which takes long. */
     @Test
+    @Tag("slow")
     void theCasesPass(@TempDir Path directory) {
         List<String> command = List.of(Programs.path("promtool"), "test", "rules", CASES.toString());
         try (Running promtool = Running.start(directory, "promtool", command)) {

@@ -80,6 +80,7 @@ class AlertsTest {
                 Prometheus prometheus = Prometheus.start(directory, cluster, List.of(fast), job(neglected))) {
             neglect(neglected);
             awaitAlert(prometheus, "CheckFailing", "neglected");
+            awaitAlert(prometheus, "DataNodeRefusesTraffic", "neglected");
             cluster.kill("n3");
             awaitAlert(prometheus, "DataNodeDown", "raft-kv");
             awaitAlert(prometheus, "RedundancyLost", "raft-kv");
@@ -95,7 +96,7 @@ class AlertsTest {
             awaitAlert(prometheus, "DataNodeMissing", "neglected");
             assertThat(prometheus.answer("ALERTS{alertname=\"DataNodeMissing\",job=\"raft-kv\"}"))
                     .endsWith("\"result\":[]}}");
-            assertThat(ALERT.matcher(rules).results().count()).isEqualTo(11);
+            assertThat(ALERT.matcher(rules).results().count()).isEqualTo(12);
         }
     }
 

@@ -5,6 +5,9 @@ import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.netty.Listener;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.Tls;
+import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.shard.ShardState;
+import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +20,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** A host whose certificate has expired, whose metrics fail, and whose last backup, made and proven ten days ago, can be damaged. */
+/**
+ * A host whose certificate has expired, whose metrics fail, and whose first shard is broken. Its last backup, made and proven ten days ago, can
+ * be damaged.
+ */
 final class NeglectedHost implements AutoCloseable {
 
     private static final String PASSWORD = "for-tests";
@@ -42,10 +48,13 @@ final class NeglectedHost implements AutoCloseable {
                 .root("file://" + location)
                 .clock(InstantSource.offset(InstantSource.system(), NEGLECTED_FOR.negated()))
                 .open();
+        List<ShardState> shards = List.of(
+                ShardState.unreplicated(0, ShardStatus.UNAVAILABLE), ShardState.unreplicated(1, ShardStatus.HEALTHY));
         OpsSidecar sidecar = OpsSidecar.builder("neglected")
                 .listen("127.0.0.1", 0)
                 .tls(Tls.keyStore(expiredCertificate(directory), PASSWORD.toCharArray()))
                 .listener(Listener.on("127.0.0.1", 0)) // plain HTTP for Prometheus
+                .shards(ShardProvider.of(2, () -> shards))
                 .metrics(() -> {
                     throw new IOException("the statistics are unreadable");
                 })
