@@ -1,7 +1,5 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.catalog.BackupPage;
-import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.http.BackupOverview;
 import dev.outrigger.backup.internal.http.BackupRoutes;
@@ -181,8 +179,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .workers(WORKERS + hostWorkers + chosen.workers())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.services =
-                JobContexts.services(settings, stores, jobStores, queue, this::askMembers, this::list, () -> names);
+        this.services = JobContexts.services(settings, stores, jobStores, queue, this::askMembers, () -> names);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
@@ -190,7 +187,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.droppedTables = new DroppedTableService(services);
         this.scheduler = topology.newScheduler(backups);
         this.search = new ReplacementSearch(
-                services.replacement(), services.backup(), services.repositories(), settings::isOnlyRead);
+                services.replacement(), services.backup(), services.repositories(), maintenance::list);
 
         this.replacementCheck = new ReplacementCheck(search);
         this.locationCheck = newLocationCheck(settings);
@@ -224,6 +221,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private void replacementChanged() {
+        search.logNote();
         replacementCheck.update();
         if (restoreWait.isPresent() && restoreWait.get().update() && startCalled.get()) {
             scheduled = false;
@@ -237,11 +235,6 @@ public final class Backups implements Extension, AutoCloseable {
 
     private OtherMembers.Answers askMembers() {
         return topology.otherMembers().ask();
-    }
-
-    private BackupPage list(Location location, int limit, Optional<String> cursor)
-            throws IOException, RejectedRequestException {
-        return maintenance.list(location, limit, cursor);
     }
 
     private void addTaskTypes(TaskOptions options, boolean clearAllowed) {
@@ -473,6 +466,7 @@ public final class Backups implements Extension, AutoCloseable {
      */
     public void tableDropped(TableName table) {
         closedTables.tableDropped(table);
+        services.filledTables().dropped(table);
         for (Location location : policies.locations()) {
             JobServices.followUp(location, at -> queue.enqueue(DroppedTableService.request(table, at)));
         }

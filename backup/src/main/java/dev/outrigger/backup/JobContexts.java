@@ -2,9 +2,11 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Outages;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.jobs.BackupTask;
 import dev.outrigger.backup.internal.jobs.DamageReporter;
 import dev.outrigger.backup.internal.jobs.JobServices;
@@ -14,15 +16,20 @@ import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.replacement.FilledTables;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
+import dev.outrigger.backup.internal.replacement.PresentData;
 import dev.outrigger.backup.internal.replacement.Replacement;
-import dev.outrigger.backup.internal.replacement.ReplacementSearch;
+import dev.outrigger.backup.internal.replacement.SharedLineage;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.naming.LibraryNames;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,9 +49,12 @@ final class JobContexts {
             JobStores jobStores,
             TaskQueue queue,
             OtherMembers members,
-            ReplacementSearch.Catalog catalog,
             Supplier<LibraryNames> names) {
-        BackupContext backup = backupContext(settings, names);
+        Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
+        locations.addAll(settings.roots);
+        PresentData data =
+                PresentData.open(settings.stateDirectory, jobStores.replacement(), locations, settings.clock.instant());
+        BackupContext backup = backupContext(settings, names, data);
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         metrics.readResults(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);
@@ -67,10 +77,8 @@ final class JobContexts {
                 new DamageReporter(backup, repositories, metrics),
                 new RestorePriority(),
                 backup.knownFiles());
-        Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
-        locations.addAll(settings.roots);
-        Replacement replacement = new Replacement(
-                jobStores.replacement(), jobStores.toolRestores(), backup, locations, repositories, members, catalog);
+        SharedLineage cluster = new SharedLineage(data, members, settings.placement.map(any -> jobStores.plans()));
+        Replacement replacement = new Replacement(data, cluster, backup, repositories, locations, settings::isOnlyRead);
         return new JobServices(
                 backup,
                 restore,
@@ -81,13 +89,29 @@ final class JobContexts {
                 new RestoreGate(),
                 replacement,
                 jobStores.toolRestores(),
+                filledTables(settings, locations, data),
                 new Outages(
                         backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
                 settings.bytesPerSecond.isPresent(),
                 settings.nanoTime);
     }
 
-    private static BackupContext backupContext(BackupsBuilder settings, Supplier<LibraryNames> names) {
+    private static FilledTables filledTables(BackupsBuilder settings, Set<Location> locations, PresentData data) {
+        List<Path> reserved = new ArrayList<>(JobStores.directories(settings.stateDirectory));
+        for (Location location : locations) {
+            if (location instanceof FileLocation file) {
+                reserved.add(file.directory());
+            }
+        }
+        // A member gets its data back from the others.
+        return new FilledTables(
+                data,
+                settings.placement.isEmpty() ? TableLayout.of(settings.source).filesAtStart() : List.of(),
+                reserved);
+    }
+
+    private static BackupContext backupContext(
+            BackupsBuilder settings, Supplier<LibraryNames> names, Ownership ownership) {
         return new BackupContext(
                 settings.nodeId,
                 settings.writer(),
@@ -105,6 +129,7 @@ final class JobContexts {
                         PieceSettings.MAX_PIECE_BYTES,
                         settings.stateDirectory.resolve(JobStores.PARTS)),
                 names,
-                new KnownFiles());
+                new KnownFiles(),
+                ownership);
     }
 }

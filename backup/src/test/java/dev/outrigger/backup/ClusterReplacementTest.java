@@ -141,8 +141,8 @@ class ClusterReplacementTest {
         backUp("n2", "empty");
         awaitAnswer("restore its backup real (", "n1", "n2", "n3");
         String real = "/backups/real?location=" + TEST_LOCATION;
-        assertThat(cluster.node("n1").get(real)).contains("until DELETE /api/v1/replacement");
-        assertThat(cluster.node("n2").get(real)).contains("until DELETE /api/v1/outrigger/replacement");
+        assertThat(cluster.node("n1").get(real)).contains("dismissed with DELETE /api/v1/replacement");
+        assertThat(cluster.node("n2").get(real)).contains("dismissed with DELETE /api/v1/outrigger/replacement");
 
         assertThat(TestNode.responseText(cluster.node("n2").send(Method.DELETE, "/outrigger/replacement", "")))
                 .startsWith("204");

@@ -155,7 +155,7 @@ class InterimBackupsTest {
         backUp("february-1", "2027-02-01");
         backUp("february-2", "2027-02-02");
 
-        assertThat(host.operator.listed("retention").get("real-january")).startsWith("stays: monthly: 2027-01");
+        assertThat(host.backups()).contains("december", "real-january");
     }
 
     /** The sample of format version 1. */

@@ -38,8 +38,8 @@ class ReplacementTest {
 
     private static final String AT_LOCATION = "?location=" + TEST_LOCATION;
     private static final String HELD =
-            "stays: it is the last good backup from before its writer started with a new state directory,"
-                    + " and later backups may be empty. It stays until the tables of these older backups are restored from them and backed up again, or until DELETE /api/v1/replacement";
+            "stays: this node's present data has not made it. No retention rule deletes it until the"
+                    + " replacement notice is dismissed with DELETE /api/v1/replacement, or ends with a restore";
 
     @TempDir
     Path directory;
@@ -223,7 +223,7 @@ class ReplacementTest {
     }
 
     @Test
-    void theBackupOfAnotherWriterEndsTheNoteButReleasesNoHold() throws Exception {
+    void theBackupOfAnotherWriterAdoptsNothing() throws Exception {
         settings = builder -> keepOne(builder).writer("node-2");
         node.restart();
         backUp("other");
@@ -231,7 +231,8 @@ class ReplacementTest {
         loseTheDisk();
         awaitNote("If this node replaces node-2, restore its backup other (");
         restore("other", "");
-        assertThat(note()).isEmpty();
+
+        assertThat(note()).contains("its present data has not made", "restore its backup real (");
         backUp("new-1", "new-2");
         assertThat(ids()).containsExactly("new-2", "other", "real");
 
@@ -295,7 +296,7 @@ class ReplacementTest {
 
         restore("empty-1", "");
         backUp("empty-4");
-        assertThat(ids()).containsExactly("empty-4", "real");
+        assertThat(ids()).containsExactly("empty-4", "empty-1", "real");
     }
 
     @Test
@@ -349,7 +350,7 @@ class ReplacementTest {
         settings = ReplacementTest::keepOne;
         node.restart();
         backUp("empty-2", "empty-3");
-        assertThat(ids()).containsExactly("empty-3", "real");
+        assertThat(ids()).containsExactly("empty-3", "empty-1", "real");
         awaitNote("restore its backup real (");
     }
 
@@ -392,6 +393,7 @@ class ReplacementTest {
         String state = """
                 {"format_version":1,"since":"2026-12-27T08:00:00.250Z","backed_up":true,"held":["s3://bucket","s3://bucket/backups"],\
                 "clear":["s3://bucket"],"restored":{"location":"s3://bucket/backups","backup_id":"real","tables":["users"]}}""";
+        Files.delete(directory.resolve("ops/lineage.json"));
         Files.writeString(directory.resolve("ops/replacement.json"), state);
         node.store().putIfAbsent(new ObjectName("node-1~hold~000000000001"), new byte[0]);
         node.start();

@@ -52,9 +52,14 @@ class RestoredByToolTest {
             if (!host.note().isEmpty() || !node.sidecar.gates.stream().allMatch(ReadinessGate::isOpen)) {
                 throw new IllegalStateException("The node doubts its data: " + host.note());
             }
-            assertThat(host.state.resolve("tool-restores.json")).content().contains("\"unsettled\":[]");
+            assertThat(host.state.resolve("lineage.json"))
+                    .content()
+                    .contains("\"sightings\":[],\"adoptions\":[],\"recoveries\":[]");
         });
-        assertThat(node.get("/replacement")).isEqualTo("200 {\"replacement\":null,\"state\":null}");
+    }
+
+    private void awaitNotice() {
+        host.eventually(() -> assertThat(host.note()).contains("restore its backup real ("));
     }
 
     /** Requests a restore that cannot read its files, and stops the node. */
@@ -139,7 +144,7 @@ class RestoredByToolTest {
             assertThat(marker).content().contains("1999");
         }
         host.start();
-        awaitSettled();
+        awaitNotice();
         assertThat(host.holds(TEST_LOCATION)).containsExactly("1");
     }
 
@@ -157,16 +162,16 @@ class RestoredByToolTest {
     }
 
     @Test
-    void anEmptyInterimBackupReleasesOnlyItsOwnHold() throws Exception {
+    void anEmptyInterimBackupAdoptsNothing() throws Exception {
         host.loseTheDisk();
         host.start();
         host.backUp("empty");
         host.loseTheDisk();
         host.restoreWithTool("empty");
         host.start();
-        awaitSettled();
+        awaitNotice();
         host.backUp("next");
-        assertThat(host.kept()).containsExactly("next", "real");
+        assertThat(host.kept()).containsExactly("next", "empty", "real");
     }
 
     @Test
@@ -178,7 +183,7 @@ class RestoredByToolTest {
         host.loseTheDisk();
         host.restoreWithTool("other");
         host.start();
-        awaitSettled();
+        awaitNotice();
         assertThat(host.holds(TEST_LOCATION)).containsExactly("1");
     }
 
@@ -188,7 +193,7 @@ class RestoredByToolTest {
         host.loseTheDisk();
         host.restoreWithTool("users");
         host.start();
-        awaitSettled();
+        awaitNotice();
         assertThat(host.holds(TEST_LOCATION)).containsExactly("2");
     }
 

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupOutcome;
@@ -174,7 +175,8 @@ public final class TestLocation {
                 Seeds.newRandom(),
                 pieces,
                 LibraryNames::unchanged,
-                new KnownFiles());
+                new KnownFiles(),
+                Ownership.OF_ALL);
     }
 
     /** Collects garbage, while some jobs are running. */

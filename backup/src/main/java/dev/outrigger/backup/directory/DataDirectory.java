@@ -1,6 +1,7 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.host.ClosedTables;
+import dev.outrigger.backup.internal.host.FilesAtStart;
 import dev.outrigger.backup.internal.host.MarkerFile;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.RestoreWarning;
@@ -41,6 +42,7 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     final StagingDirectory staging;
     final Reopening reopening;
     final UnclosedFiles unclosed;
+    final StartSurvey startSurvey = new StartSurvey(this);
 
     private final HardLinks hardLinks = new HardLinks();
 
@@ -126,6 +128,11 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
             }
         }
         return files;
+    }
+
+    @Override
+    public List<FilesAtStart> filesAtStart() {
+        return List.of(startSurvey);
     }
 
     @Override

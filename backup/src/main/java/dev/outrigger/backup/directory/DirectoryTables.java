@@ -220,6 +220,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
                 exchange(staged.restore(), staged.table()).recover();
             }
             closer.noteDirectories();
+            data.startSurvey.take();
         } catch (IOException | RuntimeException e) {
             close();
             throw e;

@@ -85,6 +85,13 @@ final class StoppedDataDirectory implements StoppedTables {
     }
 
     @Override
+    public void recordFiles() throws IOException {
+        if (interrupted().isEmpty()) { // Otherwise a table may be missing only between its two renames.
+            data.startSurvey.take();
+        }
+    }
+
+    @Override
     public Path directory(TableName table) throws TableException {
         return data.directory(table);
     }

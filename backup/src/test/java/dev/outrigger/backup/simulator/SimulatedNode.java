@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.cluster.LastLock;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
@@ -118,7 +119,8 @@ final class SimulatedNode {
                 // Lists of this size need no file.
                 new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")),
                 LibraryNames::unchanged,
-                in.knownFiles);
+                in.knownFiles,
+                Ownership.OF_ALL);
     }
 
     /** Returns the list of what this member has written for a table of a backup. */

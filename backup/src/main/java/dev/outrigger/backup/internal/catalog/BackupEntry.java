@@ -7,10 +7,12 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
@@ -67,7 +69,7 @@ public record BackupEntry(
         static final Checks NONE = new Checks(Optional.empty(), false, Optional.empty(), Optional.empty());
     }
 
-    static BackupEntry of(Manifest manifest, String location, Optional<Instant> lockedUntil) {
+    public static BackupEntry of(Manifest manifest, String location, Optional<Instant> lockedUntil) {
         return new BackupEntry(
                 manifest.id(),
                 Optional.of(manifest.timestamp()),
@@ -140,6 +142,30 @@ public record BackupEntry(
                 .max(Comparator.naturalOrder());
     }
 
+    /** Returns the timestamp of a backup whose manifest was read. */
+    public Instant time() {
+        return timestamp.orElseThrow();
+    }
+
+    public Optional<WriterName> writer() {
+        return origin.map(BackupOrigin::writer);
+    }
+
+    /** Returns 0 for a backup of the first release. */
+    public long sequence() {
+        return origin.map(BackupOrigin::sequence).orElse(0L);
+    }
+
+    public Optional<Stamp> stamp() {
+        return origin.flatMap(BackupOrigin::stamp);
+    }
+
+    /** Tells whether the backup is known to have all tables that its node had. */
+    public boolean hasAllTables() {
+        return status == EntryStatus.COMPLETED
+                && origin.filter(known -> known.isOfAllTables(id)).isPresent();
+    }
+
     public Optional<SeriesId> series() {
         return increment.map(Increment::series);
     }
@@ -162,7 +188,7 @@ public record BackupEntry(
         return checks.provenAt();
     }
 
-    BackupEntry withTables(List<TableName> names) {
+    public BackupEntry withTables(List<TableName> names) {
         return new BackupEntry(
                 id,
                 timestamp,

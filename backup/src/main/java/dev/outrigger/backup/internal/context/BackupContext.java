@@ -30,6 +30,7 @@ import java.util.random.RandomGenerator;
  * @param pieces how incremental backups are made
  * @param names returns the names that the checks and routes of the library have in the sidecar
  * @param knownFiles the immutable files that this process has read
+ * @param ownership which backups of the writer belong to the present data of the node
  */
 public record BackupContext(
         String nodeId,
@@ -45,7 +46,8 @@ public record BackupContext(
         RandomGenerator random,
         PieceSettings pieces,
         Supplier<LibraryNames> names,
-        KnownFiles knownFiles) {
+        KnownFiles knownFiles,
+        Ownership ownership) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is negative */
     public BackupContext {

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.SeriesId;
@@ -69,6 +70,7 @@ public final class BackupAttempt {
     private BackupSnapshots snapshots = new BackupSnapshots();
 
     private Optional<ClearTextGuard> guard = Optional.empty();
+    private Optional<Stamp> stamp = Optional.empty();
 
     public BackupAttempt(
             BackupContext context,
@@ -92,6 +94,11 @@ public final class BackupAttempt {
     /** Lets a guard refuse the backup if this node has no recipients. Called before the attempt runs. */
     public void guardBy(ClearTextGuard newGuard) {
         guard = Optional.of(newGuard);
+    }
+
+    /** Sets what the manifest says about the data of the node. Called before the attempt runs. */
+    public void stampWith(Stamp newStamp) {
+        stamp = Optional.of(newStamp);
     }
 
     /** Writes the backup as {@link #run(BackupSnapshots)} does, and keeps no snapshot for another attempt. */
@@ -285,7 +292,7 @@ public final class BackupAttempt {
         return new Manifest(
                 request.id(),
                 request.requestedAt(),
-                Optional.of(new BackupOrigin(context.writer(), sequence, request.rule())),
+                Optional.of(new BackupOrigin(context.writer(), sequence, request.rule(), stamp)),
                 context.product(),
                 request.token(),
                 complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,

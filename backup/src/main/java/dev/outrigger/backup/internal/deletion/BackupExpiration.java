@@ -53,6 +53,7 @@ public final class BackupExpiration {
     private final BackupTotals remaining = new BackupTotals();
     private Optional<SeriesId> newestSeries = Optional.empty();
     private Optional<String> skipped = Optional.empty();
+    private boolean foundForeign;
 
     public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
@@ -112,6 +113,7 @@ public final class BackupExpiration {
             reportUnreadBackups(e);
             throw e;
         }
+        foundForeign = backups.stream().anyMatch(WriterBackup::isForeign);
         newestSeries = writerBackups.newestSeries();
         writerBackups.removeUnusedEntries();
         writerBackups.removeExpiredHolds();
@@ -129,6 +131,11 @@ public final class BackupExpiration {
     /** Returns the series of the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
     public Optional<SeriesId> newestSeries() {
         return newestSeries;
+    }
+
+    /** Tells whether the rule has met a backup that the node's present data has neither made nor adopted. */
+    public boolean foundForeign() {
+        return foundForeign;
     }
 
     /** Tells why no rule was applied, if the backups could not all be read. Nothing is known about them then. */
@@ -237,10 +244,16 @@ public final class BackupExpiration {
         Map<BackupId, RetentionDecision> decisions =
                 Retention.decide(rule, backups, context.names().get(), repository.location());
         List<BackupId> expired = new ArrayList<>();
+        Optional<BackupId> newest = backups.stream()
+                .filter(backup -> !backup.isForeign())
+                .min(WriterBackup.NEWEST_FIRST)
+                .map(WriterBackup::id);
         for (Map.Entry<BackupId, RetentionDecision> decision : decisions.entrySet()) {
-            BackupId newest = decisions.keySet().iterator().next();
             if (decision.getValue() instanceof Delete delete
-                    && isOldEnough(decision.getKey(), newest, delete.rule().minAge())) {
+                    && isOldEnough(
+                            decision.getKey(),
+                            newest.orElseThrow(),
+                            delete.rule().minAge())) {
                 expired.add(decision.getKey());
             }
         }

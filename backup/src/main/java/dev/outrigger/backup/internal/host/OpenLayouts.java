@@ -71,6 +71,15 @@ public final class OpenLayouts implements TableLayout {
         return files;
     }
 
+    /** Returns those of the tables that no node uses yet. */
+    @Override
+    public List<FilesAtStart> filesAtStart() {
+        return all().stream()
+                .filter(layout -> layout.closedTables().stream().allMatch(ClosedTables::isUnused))
+                .flatMap(layout -> layout.filesAtStart().stream())
+                .toList();
+    }
+
     /** Returns those that the host may wrap. They can still turn out to be those of another node. */
     @Override
     public List<ClosedTables> closedTables() {

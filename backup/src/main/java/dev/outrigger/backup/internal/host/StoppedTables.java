@@ -48,6 +48,9 @@ public interface StoppedTables {
     /** Lists the tables, including those that an interrupted restore of the node was about to put in place. */
     List<TableName> tables() throws IOException;
 
+    /** Records which tables have files now, so that the node learns of an empty directory although a restore fills it. */
+    void recordFiles() throws IOException;
+
     /** Returns the directory of a table, which may not exist. */
     Path directory(TableName table) throws TableException;
 

@@ -84,6 +84,11 @@ public interface TableLayout {
         return List.of();
     }
 
+    /** Returns what each data directory had at the start. */
+    default List<FilesAtStart> filesAtStart() {
+        return List.of();
+    }
+
     /** Returns the closed tables of each data directory, for the node to watch. */
     default List<ClosedTables> closedTables() {
         return List.of();

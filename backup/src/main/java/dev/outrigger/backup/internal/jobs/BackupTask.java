@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -87,6 +88,11 @@ public final class BackupTask extends JobAttempt {
                 request.location(),
                 outcome.outcome().label());
         services.toolRestores().backedUp();
+        services.filledTables()
+                .look(outcome.tables().stream()
+                        .filter(table -> table.error().isEmpty())
+                        .map(ManifestTable::name)
+                        .toList());
         services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
         services.metrics()
                 .recordResult(request.location(), outcome.status(), outcome.lockedUntil(), outcome.increment());
@@ -109,7 +115,9 @@ public final class BackupTask extends JobAttempt {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
             // Holds a lock that routes and health checks need.
-            services.replacement().beforeBackup(repository.retrying(Retries.NONE));
+            attempt.stampWith(services.replacement()
+                    .beforeBackup(
+                            repository.retrying(Retries.NONE), request.tables().isEmpty()));
             BackupOutcome outcome = attempt.run(snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())

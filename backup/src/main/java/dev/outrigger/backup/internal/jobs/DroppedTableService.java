@@ -63,6 +63,7 @@ public final class DroppedTableService implements TaskHandler {
             return DroppedTables.add(services.backup(), repository, writer, table, () -> {
                 if (writer.equals(services.backup().writer())) {
                     requireDropped(table);
+                    services.filledTables().dropped(table);
                 }
             });
         }

@@ -62,6 +62,9 @@ public final class GcTask extends MaintenanceTask {
         }
         BackupExpiration expiration = new BackupExpiration(context, repository, control);
         List<BackupId> expired = selection.isPresent() ? expiration.run(selection.get()) : expire(expiration);
+        if (expiration.foundForeign() && !request.dryRun()) {
+            services.replacement().foundForeign(repository);
+        }
         GcResult collected;
         if (request instanceof MaintenanceRequest.AfterBackup
                 && expiration.skipped().isEmpty()

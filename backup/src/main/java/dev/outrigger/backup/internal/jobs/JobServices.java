@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.replacement.FilledTables;
 import dev.outrigger.backup.internal.replacement.Replacement;
 import dev.outrigger.backup.internal.replacement.ToolRestores;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -33,6 +34,7 @@ public record JobServices(
         RestoreGate restoreGate,
         Replacement replacement,
         ToolRestores toolRestores,
+        FilledTables filledTables,
         Outages outages,
         boolean hasRate,
         LongSupplier nanoTime) {

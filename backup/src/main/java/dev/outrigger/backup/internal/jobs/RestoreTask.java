@@ -104,6 +104,11 @@ public abstract class RestoreTask extends JobAttempt {
 
     /** Ends the protection of the backup. Removes the plan last: if the process ends before, the next attempt repeats the rest. */
     protected void release(RestorePlan plan, List<RestoredTable> tables) throws IOException {
+        services.filledTables()
+                .look(tables.stream()
+                        .filter(RestoredTable::isLive)
+                        .map(RestoredTable::name)
+                        .toList());
         services.protection().end(plan.location(), plan.backup(), restore, tables);
         plans.remove(restore);
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.manifest;
 
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.json.JsonObject;
@@ -12,8 +13,9 @@ import java.util.Optional;
  * @param writer of the backup
  * @param sequence orders the backups of a writer; grows with each of them, and does not depend on a clock; 1 or more
  * @param rule that may delete the backup; empty if only an operator may
+ * @param stamp empty for backups of releases before 0.6.0
  */
-public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule) {
+public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule, Optional<Stamp> stamp) {
 
     /** The largest sequence number. Its 12 digits fit into the name of a file. */
     public static final long MAX_SEQUENCE = 999_999_999_999L;
@@ -21,6 +23,17 @@ public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> 
     /** @throws IllegalArgumentException if the sequence number is out of range */
     public BackupOrigin {
         requireSequence(sequence);
+    }
+
+    /** Creates an origin without a stamp. */
+    public BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule) {
+        this(writer, sequence, rule, Optional.empty());
+    }
+
+    /** Tells whether a backup is known to have asked for all tables of its node. A rule is no proof, since a request can name one. */
+    public boolean isOfAllTables(BackupId id) {
+        return stamp.map(Stamp::ofAllTables)
+                .orElse(rule.isPresent() && id.value().startsWith(BackupId.SCHEDULED_PREFIX));
     }
 
     static void requireSequence(long sequence) {
@@ -42,6 +55,7 @@ public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> 
                 .map(writer -> new BackupOrigin(
                         new WriterName(writer),
                         json.longValue("sequence"),
-                        json.optionalString("rule").map(RuleName::new)));
+                        json.optionalString("rule").map(RuleName::new),
+                        Stamp.read(json)));
     }
 }

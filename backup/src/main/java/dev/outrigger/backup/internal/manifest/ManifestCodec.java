@@ -64,6 +64,7 @@ public class ManifestCodec {
                 .field("backup_id", manifest.id().clientId())
                 .field("timestamp", manifest.timestamp());
         manifest.origin().ifPresent(origin -> origin.write(json));
+        manifest.origin().flatMap(BackupOrigin::stamp).ifPresent(stamp -> stamp.write(json));
         manifest.recipients().write(json);
         manifest.series().ifPresent(series -> series.write(json));
         manifest.lockedUntil().ifPresent(until -> json.field("locked_until", until));

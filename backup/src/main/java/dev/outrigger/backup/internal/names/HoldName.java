@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The name of a retention hold: an object without content, {@code {writer}~hold~{sequence}} or {@code {writer}~hold~{sequence}~{restored}}.
- * A node with a new state directory has found the backups of its writer up to a sequence number. Later ones may be empty, so they do not
+ * A node has found backups of its writer, up to a sequence number, that its data has not made. Later ones may be empty, so they do not
  * count as copies of the tables in these.
  *
  * @param writer in the form for file names

@@ -114,6 +114,8 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
                         markers,
                         () -> restores.collect(Collectors.toSet()),
                         services.queue().now());
+        services.filledTables().noteStart(services.queue().now());
+        services.replacement().restoredByTool(services.toolRestores());
     }
 
     private List<RestorePlan> readPlans() {

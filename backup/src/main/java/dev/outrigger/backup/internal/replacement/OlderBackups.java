@@ -6,18 +6,13 @@ import dev.outrigger.backup.internal.catalog.BackupPage;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Product;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.retention.Holds;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,97 +22,70 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The backups at one location that a replacement may need.
+ * What the list of a location tells a node with new data, beyond the index of its own writer.
  *
- * @param backups the last good one of each hold, and of each other writer that has made backups before the state directory was created.
- *     If that backup has only some tables, also the last that has the others
+ * @param ofOthers for each other writer that has made backups before the node's data began, its last good backup before each of its
+ *     losses and after them. If that backup has only some tables, also the last that has the others
+ * @param own the newest older backup of the node itself. The index lacks those of the first release, and a copy of a location may lack it too
  * @param unreadable the number of backups whose manifest is damaged, or signed with another key
  * @param complete whether the store has returned all manifests
- * @param hasOwn whether the writer of this node has made older backups, even if none of them can be restored now
  */
-record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete, boolean hasOwn) {
-
-    /** Stands for a location that has backups of the own writer, but cannot be listed. */
-    static final OlderBackups UNLISTED_OWN = new OlderBackups(List.of(), 0, false, true);
+record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int unreadable, boolean complete) {
 
     private static final Comparator<BackupEntry> BETTER = Comparator.comparing(
                     (BackupEntry backup) -> backup.status() == EntryStatus.COMPLETED)
-            .thenComparingLong(
-                    backup -> backup.origin().map(BackupOrigin::sequence).orElse(0L))
-            .thenComparing(ReplacementNote::time);
+            .thenComparingLong(BackupEntry::sequence)
+            .thenComparing(BackupEntry::time);
 
-    /** A rule makes backups of all tables. Otherwise the number of tables tells which backup has all. */
     private static final Comparator<BackupEntry> WIDER = Comparator.comparingInt((BackupEntry backup) ->
-                    backup.origin().flatMap(BackupOrigin::rule).isPresent()
-                            ? Integer.MAX_VALUE
-                            : backup.tables().size())
+                    backup.hasAllTables() ? Integer.MAX_VALUE : backup.tables().size())
             .thenComparing(BETTER);
-
-    /** Reads what the list of backups does not tell. */
-    interface Records {
-
-        /** Returns the sequence numbers of the holds of any writer that have not expired. */
-        NavigableSet<Long> holds(WriterName writer) throws IOException;
-
-        /** Tells whether a backup names the id of this node. Those of the first release have no writer. */
-        boolean namesThisNode(BackupId backup) throws IOException;
-
-        /**
-         * Tells whether the writer of this node has had backups here, without reading a manifest.
-         *
-         * @param unreadable the backups whose manifest is damaged, or signed with another key
-         */
-        boolean hadOwnBackups(Set<BackupId> unreadable) throws IOException;
-    }
 
     /** The backups of which only the best is named. */
     private record Series(Optional<WriterName> writer, Optional<Long> hold) {}
 
     /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
     static OlderBackups find(
-            ReplacementSearch.Catalog catalog, Location location, BackupContext context, Instant since, Records records)
+            ReplacementSearch.Catalog catalog, BackupRepository repository, BackupContext context, PresentData data)
             throws IOException, RejectedRequestException {
         Map<Series, BackupEntry> best = new HashMap<>();
         Map<Series, BackupEntry> widest = new HashMap<>();
         Map<WriterName, NavigableSet<Long>> holds = new HashMap<>();
         Set<Series> older = new HashSet<>();
-        Set<BackupId> unreadable = new HashSet<>();
+        Optional<BackupEntry> own = Optional.empty();
+        int unreadable = 0;
         boolean complete = true;
-        boolean hasOwn = false;
         Optional<String> cursor = Optional.empty();
         do {
-            BackupPage page = catalog.list(location, BackupCatalog.MAX_LIMIT, cursor);
+            BackupPage page = catalog.list(repository.location(), BackupCatalog.MAX_LIMIT, cursor);
             for (BackupEntry backup : page.backups()) {
-                if (backup.status() == EntryStatus.CORRUPT) {
-                    unreadable.add(backup.id());
-                }
-                if (!isOfThisProduct(backup, context)) {
+                unreadable += backup.status() == EntryStatus.CORRUPT ? 1 : 0;
+                Optional<WriterName> writer = backup.writer();
+                if (!backup.product()
+                        .map(Product::name)
+                        .equals(Optional.of(context.product().name()))) {
                     continue;
                 }
-                Optional<WriterName> writer = writer(backup, context, records);
-                if (writer.isPresent() && !holds.containsKey(writer.get())) {
-                    holds.put(writer.get(), records.holds(writer.get()));
-                }
-                NavigableSet<Long> held = writer.map(holds::get).orElse(Collections.emptyNavigableSet());
-                Series series = new Series(writer, backup.origin().map(origin -> held.ceiling(origin.sequence())));
-                boolean isOwn = writer.equals(Optional.of(context.writer()));
-                boolean isEarlier = ReplacementNote.time(backup).isBefore(since);
-                // Where the location cannot be written, the own backups have no hold.
-                boolean isHoldKnown =
-                        isOwn && !held.isEmpty() && backup.origin().isPresent();
-                boolean isOlder = isHoldKnown ? series.hold().isPresent() : isEarlier;
-                hasOwn |= isOwn && isOlder;
-                if (backup.status() == EntryStatus.DAMAGED) {
-                    continue;
-                }
-                if (isOlder) {
-                    older.add(series);
-                }
-                if (isOlder || !isOwn) {
+                if (writer.isPresent()
+                        ? writer.get().equals(context.writer())
+                        : namesNode(repository, backup.id(), context.nodeId())) {
+                    own = own.or(() -> Optional.of(backup).filter(data::isOlder).filter(data::isForeign));
+                } else if (backup.status() != EntryStatus.DAMAGED) {
+                    if (writer.isPresent() && !holds.containsKey(writer.get())) {
+                        holds.put(
+                                writer.get(),
+                                Holds.read(repository, writer.get())
+                                        .readLosses()
+                                        .open());
+                    }
+                    Series series =
+                            new Series(writer, writer.map(holds::get).map(held -> held.ceiling(backup.sequence())));
+                    if (data.isOlder(backup)) {
+                        older.add(series);
+                    }
                     best.merge(series, backup, BinaryOperator.maxBy(BETTER));
                     widest.merge(series, backup, BinaryOperator.maxBy(WIDER));
                 }
@@ -126,9 +94,19 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
             cursor = page.next();
         } while (cursor.isPresent());
         best.keySet().retainAll(older);
-        // A manifest that was not read does not tell its writer.
-        hasOwn = hasOwn || ((!unreadable.isEmpty() || !complete) && records.hadOwnBackups(unreadable));
-        return new OlderBackups(named(best, widest), unreadable.size(), complete, hasOwn);
+        return new OlderBackups(named(best, widest), own, unreadable, complete);
+    }
+
+    /** Backups of the first release have no writer, but their shards name a node. */
+    private static boolean namesNode(BackupRepository repository, BackupId backup, String node) throws IOException {
+        try {
+            return repository.manifests().backup(backup).stream()
+                    .flatMap(manifest -> manifest.completedTables().stream())
+                    .flatMap(table -> table.shards().stream())
+                    .anyMatch(shard -> shard.node().equals(node));
+        } catch (BadManifestException e) {
+            throw new IOException("the manifest of backup " + backup + " has changed during the search", e);
+        }
     }
 
     /** Returns the best backups, and the widest of each series if that has more tables. */
@@ -140,43 +118,8 @@ record OlderBackups(List<BackupEntry> backups, int unreadable, boolean complete,
         return Stream.concat(best.values().stream(), widest.values().stream()).toList();
     }
 
-    private static boolean isOfThisProduct(BackupEntry backup, BackupContext context) {
-        return backup.product()
-                .map(Product::name)
-                .equals(Optional.of(context.product().name()));
-    }
-
-    private static Optional<WriterName> writer(BackupEntry backup, BackupContext context, Records records)
-            throws IOException {
-        return backup.origin().isEmpty() && records.namesThisNode(backup.id())
-                ? Optional.of(context.writer())
-                : ReplacementNote.writer(backup);
-    }
-
     /** Tells whether there certainly are none. */
     boolean isNone() {
-        return complete && backups.isEmpty() && unreadable == 0 && !hasOwn;
-    }
-
-    /** Tells whether a backup is partial or was made by hand. Any other has all tables that its node had. */
-    static boolean mayLackTables(Manifest backup) {
-        return backup.status() == ManifestStatus.PARTIAL
-                || backup.origin().flatMap(BackupOrigin::rule).isEmpty();
-    }
-
-    /**
-     * Tells whether a backup lacks a table that one of these backups of its writer has.
-     *
-     * @param dropped the tables of each backup that were dropped on purpose, which do not count
-     */
-    boolean hasMoreTablesThan(Manifest backup, Map<BackupId, Set<TableName>> dropped) {
-        Set<TableName> tables =
-                backup.completedTables().stream().map(ManifestTable::name).collect(Collectors.toSet());
-        return backups.stream()
-                .filter(named ->
-                        ReplacementNote.writer(named).equals(backup.origin().map(BackupOrigin::writer)))
-                .anyMatch(named -> named.tables().stream()
-                        .anyMatch(table -> !tables.contains(table)
-                                && !dropped.getOrDefault(named.id(), Set.of()).contains(table)));
+        return complete && ofOthers.isEmpty() && unreadable == 0 && own.isEmpty();
     }
 }

@@ -1,19 +1,15 @@
 package dev.outrigger.backup.internal.replacement;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.HoldName;
-import dev.outrigger.backup.internal.names.IndexEntry;
-import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.retention.DroppedTables;
-import dev.outrigger.backup.internal.retention.Holds;
-import dev.outrigger.backup.internal.retention.WriterBackups;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
@@ -21,182 +17,81 @@ import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Places and releases the {@linkplain HoldName holds} of a node that has started with a new state directory, and decides when its note ends.
- *
- * <pre>
- *   new state directory ──► hold, before the first backup at a location ──► older backup restored ──► next backup: the hold expires
- *                                                                      └─► note dismissed: the hold is released
- * </pre>
- *
- * <p>A hold is at the location, so it also binds the other members, and outlasts the next loss of the disk. Safe for use by many threads. No
- * lock is held while a store is asked, except by {@link ToolRestoreHolds} for that one location.
+ * What jobs and routes tell about the data of the node: that it is backed up, was restored, or needs no restore. Has the locations
+ * {@linkplain LocationReview reviewed} at these moments. Safe for use by many threads.
  */
 public final class Replacement {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final ReplacementFile file;
+    private final PresentData data;
+    private final SharedLineage cluster;
     private final BackupContext context;
-    private final WriterName writer;
-    private final Set<Location> locations;
     private final Repositories repositories;
-    private final OtherMembers members;
-    private final ReplacementSearch.Catalog catalog;
-    private final ToolRestoreHolds ofTool;
-    private final Map<Location, OlderBackups> found = new ConcurrentHashMap<>();
+    private final Recoveries recoveries;
+    private final Map<Location, LocationReview> reviews = new LinkedHashMap<>();
 
     private volatile Runnable listener = () -> {};
 
-    /** @param locations the roots, and those of the policies */
+    /** The id in this process's stamps. Guarded by this. */
+    private String process;
+
+    /**
+     * @param locations the roots, and those of the policies
+     * @param onlyRead tells where the node writes no backups
+     */
     public Replacement(
-            ReplacementFile file,
-            ToolRestores toolRestores,
+            PresentData data,
+            SharedLineage cluster,
             BackupContext context,
-            Set<Location> locations,
             Repositories repositories,
-            OtherMembers members,
-            ReplacementSearch.Catalog catalog) {
-        this.file = file;
+            Set<Location> locations,
+            Predicate<Location> onlyRead) {
+        this.data = data;
+        this.cluster = cluster;
         this.context = context;
-        this.writer = context.writer();
-        this.locations = locations;
         this.repositories = repositories;
-        this.members = members;
-        this.catalog = catalog;
-        this.ofTool = new ToolRestoreHolds(toolRestores, this, writer);
+        this.recoveries = new Recoveries(data, context.writer(), locations, onlyRead);
+        this.process = context.newToken();
+        for (Location location : locations) {
+            reviews.put(
+                    location,
+                    new LocationReview(location, onlyRead.test(location), context, data, cluster, recoveries));
+        }
     }
 
-    /** Returns empty if the node was upgraded, or the note has ended. Does not block. */
+    /** Returns empty unless the node has new data. Does not block. */
     public Optional<ReplacementState> state() {
-        return file.state();
+        return data.newData().state();
     }
 
-    /** Returns the state unless the backup tool has brought the data back. Does not block. */
-    Optional<ReplacementState> stateOfNote() {
-        // In this order, since the state ends before the restore is forgotten.
-        return ofTool.hasEndedNote() ? Optional.empty() : state();
+    PresentData data() {
+        return data;
+    }
+
+    SharedLineage cluster() {
+        return cluster;
     }
 
     Set<Location> locations() {
-        return locations;
+        return reviews.keySet();
     }
 
-    /**
-     * Called before each attempt at a backup.
-     *
-     * @throws IOException if the older backups have no hold yet; no backup must begin then
-     */
-    public void beforeBackup(BackupRepository repository) throws IOException, RejectedRequestException {
-        if (locations.contains(repository.location())) {
-            settleToolRestores(repository, false);
-            hold(repository);
-        }
-        file.update(ReplacementState::withBackup);
-    }
-
-    /** Tells whether a location has yet to learn of a restore by the backup tool. */
-    boolean hasToolRestoreFor(Location location) {
-        return ofTool.isDueAt(location);
-    }
-
-    /** Lets the holds at a location know what the backup tool has restored. */
-    void settleToolRestores(BackupRepository repository, boolean onlyRead)
-            throws IOException, RejectedRequestException {
-        ofTool.settle(repository, onlyRead);
-    }
-
-    /** Called before a rule is applied. The node may have made backups at the location before that had a policy. */
-    public void beforeRule(BackupRepository repository) throws IOException, RejectedRequestException {
-        if (state().filter(ReplacementState::backedUp).isPresent()) {
-            settleToolRestores(repository, false);
-            hold(repository);
-        }
-    }
-
-    /** Lists the backups at a location that this node may need. */
-    OlderBackups find(BackupRepository repository, ReplacementState state)
-            throws IOException, RejectedRequestException {
-        return OlderBackups.find(
-                catalog, repository.location(), context, state.since(), new StoredRecords(repository, context, state));
-    }
-
-    /** Places the hold at a location, unless that is done. */
-    void hold(BackupRepository repository) throws IOException {
-        Location location = repository.location();
-        if (needsHold(location).isEmpty()) {
-            return;
-        }
-        List<IndexEntry> entries = repository.index().entries(writer);
-        if (!entries.isEmpty()) {
-            // After the index was read, so that it has no new backup unless somebody has placed the hold by now.
-            askMembers();
-            Optional<ReplacementState> state = needsHold(location);
-            Optional<IndexEntry> last =
-                    state.isPresent() ? lastOlder(entries, state.get(), repository) : Optional.empty();
-            if (last.isPresent()) {
-                Holds.add(repository, writer, last.get().sequence());
-                searched(location, false);
-            }
-        }
-        file.update(state -> state.withHeld(location));
-    }
-
-    private Optional<ReplacementState> needsHold(Location location) {
-        return state().filter(state -> !state.held().contains(location) || state.mayFill(location));
-    }
-
-    /** A location that is added or filled later can have this node's own backups too. Only their times tell them from older ones. */
-    private static Optional<IndexEntry> lastOlder(
-            List<IndexEntry> entries, ReplacementState state, BackupRepository repository) throws IOException {
-        for (int i = entries.size() - 1; i >= 0; i--) {
-            if ((!state.backedUp() && !state.mayFill(repository.location()))
-                    || mayBeOlder(entries.get(i).id(), state.since(), repository)) {
-                return Optional.of(entries.get(i));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static boolean mayBeOlder(BackupId id, Instant since, BackupRepository repository) throws IOException {
-        try {
-            return repository
-                    .manifests()
-                    .backup(id)
-                    .filter(backup -> backup.timestamp().isBefore(since))
-                    .isPresent();
-        } catch (BadManifestException e) {
-            return true;
-        }
-    }
-
-    /**
-     * Takes over what the other members know.
-     *
-     * @return false if none has answered
-     */
-    boolean askMembers() throws IOException {
-        OtherMembers.Answers answers = members.ask();
-        if (answers.established()) {
-            end();
-        }
-        file.update(own -> answers.states().stream().reduce(own, ReplacementState::merge));
-        return !answers.unknown();
-    }
-
-    /** Ends the note, but no hold. */
-    void end() throws IOException {
-        file.end();
-        changed();
+    /** Returns the backups of the own writer that the notice names. Does not block. */
+    List<BackupEntry> toRestore() {
+        return data.record().notices().stream()
+                .flatMap(sighting -> requireNonNull(reviews.get(sighting.location())).toRestore().stream())
+                .toList();
     }
 
     /** Sets who is told when the note or the progress of a search may have changed. Any thread may call it. */
@@ -208,171 +103,149 @@ public final class Replacement {
         listener.run();
     }
 
-    /** Returns what the last search of this process has found at a location. */
-    Optional<OlderBackups> found(Location location) {
-        return Optional.ofNullable(found.get(location));
+    /**
+     * Returns the stamp for an attempt at a backup. It is stored first, so that no crash disowns the backup.
+     *
+     * @throws IOException if foreign backups have no hold yet, or the stamp cannot be stored; no backup must begin then
+     */
+    public Stamp beforeBackup(BackupRepository repository, boolean ofAllTables) throws IOException {
+        List<BackupEntry> backups = review(repository, false);
+        long seen = reviews.containsKey(repository.location())
+                ? backups.stream().mapToLong(BackupEntry::sequence).max().orElse(0)
+                : BackupOrigin.MAX_SEQUENCE;
+        Stamp stamp = newStamp(repository.location(), backups, seen, ofAllTables);
+        data.newData().update(ReplacementState::withBackup);
+        data.save();
+        cluster.share();
+        return stamp;
     }
 
-    void found(Location location, OlderBackups older) {
-        found.put(location, older);
+    private synchronized Stamp newStamp(Location location, List<BackupEntry> backups, long seen, boolean ofAllTables) {
+        long next = data.record().lineage.next(process);
+        if (backups.stream()
+                .flatMap(backup -> backup.stamp().stream())
+                .anyMatch(stamp -> stamp.process().equals(process) && stamp.number() >= next)) {
+            process = context.newToken(); // A snapshot of a virtual machine has brought back this process with its
+            // memory.
+        }
+        Stamp stamp = new Stamp(
+                process,
+                data.record().lineage.next(process),
+                seen,
+                ofAllTables,
+                data.doubt(),
+                data.record().sighting(location).flatMap(Sighting::hold).isPresent());
+        data.change(record ->
+                record.lineage = record.lineage.withMade(stamp, context.clock().instant()));
+        return stamp;
     }
 
-    /** Records whether a location has no older backup. */
-    void searched(Location location, boolean isClear) throws IOException {
-        file.update(state -> state.withClear(location, isClear));
+    /** Called before a rule is applied, which must know what was adopted and what other members have made. */
+    public void beforeRule(BackupRepository repository) throws IOException {
+        DataRecord record = data.record();
+        if (record.adoption(repository.location()).isPresent() || !record.recoveries.isEmpty()) {
+            review(repository, false);
+        }
+        cluster.share();
     }
 
-    /** Called when a restore has brought back tables. If the location fails, a later {@link #endIfRestored} ends the note. */
-    public void restored(String location, BackupId backup, List<TableName> tables) {
+    /** Called when a rule has met a foreign backup. */
+    public void foundForeign(BackupRepository repository) {
         try {
-            ReplacementState.Restored restored =
-                    new ReplacementState.Restored(Location.parse(location), backup, Set.copyOf(tables));
-            file.update(state -> state.withRestored(restored));
-            settle(state().flatMap(ReplacementState::restored).orElse(restored));
+            if (data.record().sighting(repository.location()).isEmpty() && cluster.askMembers()) {
+                review(repository, true);
+            }
+        } catch (IOException e) {
+            LOG.debug(
+                    "The next search reviews {}", repository.location(), e); // The cleanup may make room for the hold.
+        }
+    }
+
+    /** Returns the backups of the writer at a location. No rule applies below a root, so no notice is needed there. */
+    List<BackupEntry> review(BackupRepository repository, boolean afresh) throws IOException {
+        LocationReview review = reviews.get(repository.location());
+        try {
+            return review == null ? List.of() : review.run(repository, afresh);
+        } finally {
+            changed();
+        }
+    }
+
+    /** Takes over what the backup tool has restored. Called once, before the node takes requests. */
+    public void restoredByTool(ToolRestores restores) {
+        List<Recovery> found = restores.recoveries();
+        if (found.isEmpty()) {
+            return;
+        }
+        data.change(next -> found.forEach(next::add));
+        try {
+            data.save();
+            data.newData().update(ReplacementState::withoutRestored);
+            restores.forgetRecoveries();
+        } catch (IOException e) {
+            LOG.debug("The next start takes over the restores of the backup tool again", e);
+        }
+    }
+
+    /** Called when a restore has brought back tables. If the location fails, a later review judges the restore. */
+    public void restored(String location, BackupId backup, List<TableName> tables) {
+        Location source = Location.parse(location);
+        Set<TableName> back = restoredByAllMembers(new ReplacementState.Restored(source, backup, Set.copyOf(tables)));
+        data.change(next -> next.add(new Recovery(backup, Optional.of(source), Optional.empty(), back, now(), false)));
+        try (BackupRepository repository = repositories.open(source)) {
+            if (!reviews.containsKey(source)) {
+                recoveries.judge(repository);
+            }
+            review(repository, false);
         } catch (IOException | RejectedRequestException e) {
             LOG.warn(
-                    "Backup {} is restored, but older backups may stay protected from deletion. If they do, delete the empty"
-                            + " backups, and then send {}, which lets retention delete the older ones.",
+                    "Backup {} is restored, but its location does not know that yet. The node tries again by itself.",
                     backup,
-                    context.dismissRequest(),
                     e);
         }
     }
 
-    /** Remembers tables of a backup that are back, so that a restore of the others ends the note. */
-    void restoredSome(Location location, BackupId backup, Set<TableName> tables) throws IOException {
-        file.update(state -> state.withRestored(new ReplacementState.Restored(location, backup, tables)));
+    /** Other members may have coordinated the restore of other tables of the backup. */
+    private Set<TableName> restoredByAllMembers(ReplacementState.Restored restored) {
+        try {
+            data.newData().update(state -> state.withRestored(restored));
+            cluster.askMembers();
+            return state().flatMap(ReplacementState::restored)
+                    .filter(all -> all.backup().equals(restored.backup()))
+                    .orElse(restored)
+                    .tables();
+        } catch (IOException e) {
+            LOG.debug("The other members do not learn of the restore of backup {}", restored.backup(), e);
+            return restored.tables();
+        }
     }
 
-    /** Repeats what {@link #restored} has not finished. */
-    void endIfRestored() throws IOException, RejectedRequestException {
-        Optional<ReplacementState.Restored> restored = state().flatMap(ReplacementState::restored);
-        if (restored.isPresent()) {
-            settle(restored.get());
-        }
+    /** Returns a time that is not before any backup of the notice, even if the clock of the lost node was ahead. */
+    private Instant now() {
+        return Stream.concat(
+                        Stream.of(context.clock().instant()),
+                        data.record().sightings.values().stream().map(Sighting::time))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /**
-     * Ends the note if all tables of an older backup are back. Only the restore of a held backup lets a hold expire: neither a look at one table,
-     * nor an empty backup, nor one of another writer must release the backup that has the data.
-     */
-    private void settle(ReplacementState.Restored restored) throws IOException, RejectedRequestException {
-        Optional<Instant> since = state().map(ReplacementState::since);
-        boolean isHeld;
-        try (BackupRepository repository = repositories.open(restored.location())) {
-            NavigableSet<Long> holds = Holds.read(repository, writer).sequences();
-            Optional<Manifest> backup =
-                    since.isEmpty() && holds.isEmpty() ? Optional.empty() : wholeBackup(restored, repository);
-            if (backup.isEmpty() || lacksTables(repository, backup.get())) {
-                return;
-            }
-            isHeld = recordInOwnHold(repository, backup.get(), restored.tables());
-            if (!isHeld
-                    && ownSequence(backup.get()).isPresent()
-                    && since.filter(backup.get().timestamp()::isBefore).isEmpty()) {
-                return;
-            }
-        }
-        end();
-        if (isHeld) {
-            atEach(
-                    locations.stream()
-                            .filter(other -> !other.equals(restored.location()))
-                            .toList(),
-                    repository -> recordRestore(repository, NavigableSet::last, restored.tables()));
-        }
-    }
-
-    /** Records the restore of all tables of a backup as {@link #settle} does, and returns whether it has a hold that may expire now. */
-    boolean recordIfHeld(BackupRepository repository, Manifest backup, Set<TableName> tables)
-            throws IOException, RejectedRequestException {
-        return !lacksTables(repository, backup) && recordInOwnHold(repository, backup, tables);
-    }
-
-    /** Lists the location only if it must, since a large one takes long. */
-    private boolean lacksTables(BackupRepository repository, Manifest backup)
-            throws IOException, RejectedRequestException {
-        Optional<ReplacementState> state = state();
-        if (state.isEmpty() || !OlderBackups.mayLackTables(backup)) {
-            return false;
-        }
-        Optional<OlderBackups> known = found(repository.location());
-        OlderBackups older = known.isPresent() ? known.get() : find(repository, state.get());
-        Optional<WriterName> madeBy = backup.origin().map(BackupOrigin::writer);
-        return older.hasMoreTablesThan(
-                backup, madeBy.isPresent() ? DroppedTables.declared(repository, madeBy.get()) : Map.of());
-    }
-
-    /** Returns false if the backup is that of another writer, or has no hold. */
-    private boolean recordInOwnHold(BackupRepository repository, Manifest backup, Set<TableName> tables)
-            throws IOException {
-        Optional<Long> hold =
-                ownSequence(backup).map(Holds.read(repository, writer).sequences()::ceiling);
-        if (hold.isPresent()) {
-            // An earlier hold stays: after two losses, the restored backup may be an empty one from between them.
-            recordRestore(repository, all -> hold.get(), tables);
-        }
-        return hold.isPresent();
-    }
-
-    private Optional<Long> ownSequence(Manifest backup) {
-        return backup.origin().filter(origin -> origin.writer().equals(writer)).map(BackupOrigin::sequence);
-    }
-
-    /** Returns the backup if all its tables were restored. */
-    private static Optional<Manifest> wholeBackup(ReplacementState.Restored restored, BackupRepository repository)
-            throws IOException {
-        try {
-            return repository
-                    .manifests()
-                    .backup(restored.backup())
-                    .filter(found -> found.completedTables().stream()
-                            .allMatch(table -> restored.tables().contains(table.name())));
-        } catch (BadManifestException e) {
-            LOG.debug("The manifest of the restored backup {} cannot be read any more", restored.backup(), e);
-            return Optional.empty();
-        }
-    }
-
-    /** Lets the holds from a sequence number on expire with the next backup of their tables. */
-    void recordRestore(BackupRepository repository, ToLongFunction<NavigableSet<Long>> from, Set<TableName> restored)
-            throws IOException {
-        Holds holds = Holds.read(repository, writer);
-        if (holds.sequences().isEmpty()) {
-            return;
-        }
-        try {
-            holds.restored(
-                    from.applyAsLong(holds.sequences()),
-                    restored,
-                    new WriterBackups(context, repository, writer).read());
-        } catch (BadManifestException e) {
-            LOG.debug("The holds at {} stay, since a manifest cannot be read", repository.location(), e);
-        }
-    }
-
-    /**
-     * Releases all holds of this node's writer, and ends the note.
+     * Adopts the backups that the node's writer has now, releases all its holds, and ends the note.
      *
-     * @throws IOException if a location fails; the holds at the others are released, and the note ends all the same
+     * @throws IOException if a location fails; the note ends all the same, and that location follows when it answers
      */
     public void dismiss() throws IOException {
-        end();
-        atEach(locations, repository -> Holds.read(repository, writer).release());
-    }
-
-    @FunctionalInterface
-    private interface Action {
-
-        void run(BackupRepository repository) throws IOException;
-    }
-
-    /** One location that fails does not keep the action from the others. */
-    private void atEach(Collection<Location> all, Action action) throws IOException {
+        Instant now = now();
+        data.change(next -> {
+            locations().forEach(location -> next.adoptions.put(location, Adoption.byDismissal(location, now)));
+            next.recoveries.clear();
+        });
+        data.newData().end();
+        changed();
         List<IOException> failures = new ArrayList<>();
-        for (Location location : all) {
+        for (Location location : locations()) {
             try (BackupRepository repository = repositories.open(location)) {
-                action.run(repository);
+                review(repository, false);
             } catch (IOException e) {
                 failures.add(e);
             } catch (RejectedRequestException e) {
@@ -382,5 +255,6 @@ public final class Replacement {
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }
+        data.save();
     }
 }

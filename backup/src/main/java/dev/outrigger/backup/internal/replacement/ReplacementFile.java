@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Stores the {@link ReplacementState} in the state directory. The file is missing if an earlier version has created the directory, and after
- * the note has ended. Safe for use by many threads.
+ * a complete restore or a dismissal. Safe for use by many threads.
  */
 public final class ReplacementFile {
 
@@ -28,6 +28,7 @@ public final class ReplacementFile {
     private static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private final Path file;
+    private boolean isOfNewDirectory;
 
     /** Changed only under the lock of this object. */
     private volatile Optional<ReplacementState> state;
@@ -37,25 +38,31 @@ public final class ReplacementFile {
         this.state = state;
     }
 
-    /** Begins the state in a new directory. If that is full, the next change writes the file. */
+    /** Begins the state in a new directory. */
     public static ReplacementFile create(Path directory, Instant now) {
-        ReplacementState state = ReplacementState.of(now.truncatedTo(ChronoUnit.MILLIS));
-        ReplacementFile created = new ReplacementFile(directory.resolve(NAME), Optional.of(state));
+        ReplacementFile created = new ReplacementFile(directory.resolve(NAME), Optional.empty());
+        created.isOfNewDirectory = true;
+        created.begin(now);
+        return created;
+    }
+
+    /** Begins the state for new data. If the directory is full, the next change writes the file. */
+    synchronized void begin(Instant now) {
+        state = Optional.of(ReplacementState.of(now.truncatedTo(ChronoUnit.MILLIS)));
         try {
-            DurableFile.createDirectories(directory);
-            created.write(state);
+            DurableFile.createDirectories(requireNonNull(file.toAbsolutePath().getParent()));
+            write(state.orElseThrow());
         } catch (IOException e) {
             LOG.warn(
                     "Cannot write {}: {}. After a restart this node may not look for backups that it needs. {}",
-                    created.file,
+                    file,
                     IoCause.of(e).clause(),
                     IoCause.of(e).remedy(),
                     e);
         }
-        return created;
     }
 
-    /** Reads the state of a directory that was in use before. A file that cannot be read costs the note, but no hold. */
+    /** Reads the state of a directory that was in use before. A file that cannot be read costs the wait, but no backup. */
     public static ReplacementFile open(Path directory) {
         Path file = directory.resolve(NAME);
         try {
@@ -65,12 +72,16 @@ public final class ReplacementFile {
             return new ReplacementFile(file, Optional.empty());
         } catch (IOException | JsonFormatException e) {
             LOG.warn(
-                    "{} cannot be read, so this node does not look for backups that it needs."
+                    "{} cannot be read, so this node does not know whether its data is new."
                             + " If data is missing, restore a backup. Otherwise delete the file.",
                     file,
                     e);
             return new ReplacementFile(file, Optional.empty());
         }
+    }
+
+    boolean isOfNewDirectory() {
+        return isOfNewDirectory;
     }
 
     Optional<ReplacementState> state() {

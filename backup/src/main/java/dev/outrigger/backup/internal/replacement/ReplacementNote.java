@@ -2,29 +2,34 @@ package dev.outrigger.backup.internal.replacement;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.ReadableUnits;
-import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Stamp.Doubt;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.text.Sentences;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The replacement notice, which tells an operator which backups a node with a new disk may need. Immutable.
+ * The replacement notice, which tells an operator which backups a node may need. Immutable.
  *
- * @param since when the state directory was created
+ * @param since when the node started with new data; otherwise the time of the newest foreign backup
  * @param backups the last good older backup of some writers, the largest first, since those of an earlier replacement are empty
  * @param moreWriters how many writers are left out
  * @param unreadable the number of backups whose manifest this node cannot read
- * @param own the writer of this node, if it has older backups
+ * @param own the writer of this node, if it has foreign backups
+ * @param doubt what those backups mean
+ * @param wasEmptied whether the data is new although the state directory has survived
  * @param dismissRequest the method and path of the request that dismisses the notice
  */
 public record ReplacementNote(
@@ -33,6 +38,8 @@ public record ReplacementNote(
         long moreWriters,
         int unreadable,
         Optional<WriterName> own,
+        Doubt doubt,
+        boolean wasEmptied,
         String dismissRequest) {
 
     private static final int MAX_BACKUPS = 5;
@@ -42,43 +49,51 @@ public record ReplacementNote(
 
     /** Returns empty if nothing was found. */
     static Optional<ReplacementNote> of(
-            Instant since, WriterName own, List<OlderBackups> found, String dismissRequest) {
+            PresentData data, List<BackupEntry> ofOwn, List<OlderBackups> listed, BackupContext context) {
+        Doubt doubt = data.doubt();
+        WriterName own = context.writer();
+        List<OlderBackups> found = doubt == Doubt.OTHER_DATA ? List.of() : listed;
+        Instant since = data.awaitingRestore()
+                .filter(any -> doubt != Doubt.OTHER_DATA)
+                .map(ReplacementState::since)
+                .or(() -> data.record().notices().stream().map(Sighting::time).max(Comparator.naturalOrder()))
+                .orElse(Instant.EPOCH);
         // A writer that has made a backup since then is probably alive.
         Comparator<BackupEntry> likely = Comparator.comparing(
-                        (BackupEntry backup) -> !writer(backup).equals(Optional.of(own)))
-                .thenComparing(backup ->
-                        !writer(backup).equals(Optional.of(own)) && time(backup).isAfter(since));
-        List<BackupEntry> all =
-                found.stream().flatMap(location -> location.backups().stream()).toList();
+                        (BackupEntry backup) -> !backup.writer().equals(Optional.of(own)))
+                .thenComparing(backup -> !backup.writer().equals(Optional.of(own))
+                        && backup.time().isAfter(since));
+        List<BackupEntry> all = Stream.concat(
+                        ofOwn.stream(), found.stream().flatMap(location -> location.ofOthers().stream()))
+                .toList();
         Comparator<BackupEntry> largestFirst =
                 likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0));
         // The newest, but they must not hide the largest.
         List<BackupEntry> shown = Stream.concat(
                         all.stream().min(largestFirst).stream(),
-                        all.stream().sorted(likely.thenComparing(ReplacementNote::time, Comparator.reverseOrder())))
+                        all.stream().sorted(likely.thenComparing(BackupEntry::time, Comparator.reverseOrder())))
                 .distinct()
                 .limit(MAX_BACKUPS)
                 .sorted(largestFirst)
                 .toList();
         int unreadable = found.stream().mapToInt(OlderBackups::unreadable).sum();
         long more = writers(all) - writers(shown);
-        boolean hasOwn = found.stream().anyMatch(OlderBackups::hasOwn);
+        boolean hasOwn = doubt != Doubt.NONE;
         return all.isEmpty() && unreadable == 0 && !hasOwn
                 ? Optional.empty()
                 : Optional.of(new ReplacementNote(
-                        since, shown, more, unreadable, hasOwn ? Optional.of(own) : Optional.empty(), dismissRequest));
+                        since,
+                        shown,
+                        more,
+                        unreadable,
+                        hasOwn ? Optional.of(own) : Optional.empty(),
+                        doubt,
+                        data.record().wasEmptied,
+                        context.dismissRequest()));
     }
 
     private static long writers(List<BackupEntry> backups) {
-        return backups.stream().map(ReplacementNote::writer).distinct().count();
-    }
-
-    static Optional<WriterName> writer(BackupEntry backup) {
-        return backup.origin().map(BackupOrigin::writer);
-    }
-
-    static Instant time(BackupEntry backup) {
-        return backup.timestamp().orElseThrow();
+        return backups.stream().map(BackupEntry::writer).distinct().count();
     }
 
     /**
@@ -86,11 +101,18 @@ public record ReplacementNote(
      * tables that have outlasted the state directory.
      */
     public Optional<String> headline() {
-        return own.map(any -> "This node may have lost its data");
+        return own.map(any -> doubt == Doubt.OTHER_DATA
+                ? "Other data has been backed up under this node's name"
+                : "This node may have lost its data");
     }
 
     /** Returns why a node that has found backups of its own writer is degraded. */
     String cause() {
+        if (doubt == Doubt.OTHER_DATA) {
+            return "Backups exist under this node's name " + own.orElseThrow().value()
+                    + " that its present data has not made."
+                    + " Either a copy of the node uses the same name, or this node runs on other data, such as an old snapshot of its volume.";
+        }
         return "This node may have lost its data: it " + newStart() + ", but older backups exist under its name "
                 + own.orElseThrow().value() + ".";
     }
@@ -98,21 +120,25 @@ public record ReplacementNote(
     /** Returns what an operator does about the {@link #cause}. */
     String remedy() {
         List<BackupEntry> ofOwn =
-                backups.stream().filter(backup -> writer(backup).equals(own)).toList();
+                backups.stream().filter(backup -> backup.writer().equals(own)).toList();
         String withoutOne = unreadable > 0
                 ? "verify one of these backups to learn why the node cannot read them (often a wrong signing key), and then restore one"
                 : CHOOSE;
         String restore = ofOwn.isEmpty() ? withoutOne : "restore its backup " + describe(ofOwn);
-        return "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest
-                + ", which lets retention delete the older backups.";
+        return (doubt == Doubt.OTHER_DATA ? "If a copy is running, stop it or give it another writer name. " : "")
+                + "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest
+                + ", which lets retention delete " + (doubt == Doubt.OTHER_DATA ? "these" : "the older") + " backups.";
     }
 
     /** Returns the notice as whole sentences. */
     public String message() {
+        if (doubt == Doubt.OTHER_DATA) {
+            return Sentences.join(cause(), remedy());
+        }
         StringJoiner text = new StringJoiner(" ");
         Map<String, List<BackupEntry>> byWriter = backups.stream()
                 .collect(Collectors.groupingBy(
-                        backup -> writer(backup).map(WriterName::value).orElse("a node of the first release"),
+                        backup -> backup.writer().map(WriterName::value).orElse("a node of the first release"),
                         LinkedHashMap::new,
                         Collectors.toList()));
         byWriter.forEach((writer, its) -> text.add(condition(writer) + ", restore its backup " + describe(its) + "."));
@@ -137,9 +163,12 @@ public record ReplacementNote(
                 .toString();
     }
 
-    /** Says that the state directory is new, to a reader who does not know that term. */
+    /** Says why the data counts as new, to a reader who does not know what a state directory is. */
     private String newStart() {
-        return "started at " + ReadableUnits.time(since) + " without its local backup records, as on a new disk";
+        return "started at " + ReadableUnits.time(since)
+                + (wasEmptied
+                        ? " with an empty data directory"
+                        : " without its local backup records, as on a new disk");
     }
 
     private String condition(String writer) {
@@ -156,16 +185,22 @@ public record ReplacementNote(
         BackupEntry first = widestFirst.get(0);
         StringBuilder text = new StringBuilder(describe(first));
         for (BackupEntry next : widestFirst.subList(1, widestFirst.size())) {
-            boolean comesOnTop =
-                    next.tables().size() < first.tables().size() && time(next).isAfter(time(first));
-            text.append(comesOnTop ? " and then " : " or ").append(describe(next));
+            boolean comesOnTop = !Set.copyOf(next.tables()).containsAll(first.tables())
+                    && next.time().isAfter(first.time());
+            text.append(
+                            comesOnTop
+                                    ? " and then "
+                                    : Set.copyOf(first.tables()).containsAll(next.tables())
+                                            ? " or "
+                                            : " and the other tables of ")
+                    .append(describe(next));
         }
         return text.toString();
     }
 
     private static String describe(BackupEntry backup) {
         return backup.id().clientId() + " (" + (backup.status() == EntryStatus.PARTIAL ? "partial, " : "") + "made "
-                + ReadableUnits.time(time(backup)) + ", " + backup.tables().size()
+                + ReadableUnits.time(backup.time()) + ", " + backup.tables().size()
                 + (backup.tables().size() == 1 ? " table, " : " tables, ")
                 + ReadableUnits.size(backup.sizeBytes().orElse(0)) + ", at " + backup.location()
                 + ")";
@@ -180,10 +215,10 @@ public record ReplacementNote(
                         backups,
                         (fields, backup) -> fields.field(
                                         "writer",
-                                        writer(backup).map(WriterName::value).orElse(null))
+                                        backup.writer().map(WriterName::value).orElse(null))
                                 .field("backup_id", backup.id().clientId())
                                 .field("location", backup.location())
-                                .field("timestamp", time(backup))
+                                .field("timestamp", backup.time())
                                 .field("size_bytes", backup.sizeBytes().orElse(0))
                                 .strings(
                                         "tables",

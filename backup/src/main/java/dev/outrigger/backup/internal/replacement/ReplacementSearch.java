@@ -1,9 +1,11 @@
 package dev.outrigger.backup.internal.replacement;
 
+import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.BackupPage;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.manifest.Stamp.Doubt;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.store.ExplainedException;
@@ -14,9 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Looks for the backups that a replacement may need, and keeps its note up to date. A location is searched on a thread of its own, which ends
@@ -32,6 +32,9 @@ public final class ReplacementSearch {
     /** How often a location is listed again while there is a note, since its backups can be deleted or found damaged. */
     private static final Duration REFRESH = Duration.ofMinutes(1);
 
+    /** How often the index of the writer is listed without a note. Each backup and each rule looks too. */
+    private static final Duration QUIET = Duration.ofMinutes(10);
+
     /** A large location is listed less often: the pause is so many times as long as the listing. */
     private static final int PAUSE_FACTOR = 100;
 
@@ -41,10 +44,12 @@ public final class ReplacementSearch {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Replacement replacement;
+    private final PresentData data;
+    private final Catalog catalog;
     private final BackupContext context;
     private final Repositories repositories;
     private final List<Search> searches;
-    private final AtomicBoolean logged = new AtomicBoolean();
+    private final AtomicReference<Optional<Doubt>> logged = new AtomicReference<>(Optional.empty());
 
     /** Guarded by this. */
     private boolean closed;
@@ -57,38 +62,41 @@ public final class ReplacementSearch {
                 throws IOException, RejectedRequestException;
     }
 
-    /**
-     * Starts nothing.
-     *
-     * @param onlyRead tells where the node writes no backups
-     */
+    /** Starts nothing. */
     public ReplacementSearch(
-            Replacement replacement, BackupContext context, Repositories repositories, Predicate<Location> onlyRead) {
+            Replacement replacement, BackupContext context, Repositories repositories, Catalog catalog) {
+        this.data = replacement.data();
+        this.catalog = catalog;
         this.replacement = replacement;
         this.context = context;
         this.repositories = repositories;
-        this.searches = replacement.locations().stream()
-                .map(location -> new Search(location, onlyRead.test(location)))
-                .toList();
+        this.searches = replacement.locations().stream().map(Search::new).toList();
     }
 
     /** Returns the note as far as the locations were searched. */
     public Optional<ReplacementNote> note() {
-        return replacement
-                .stateOfNote()
-                .flatMap(state -> ReplacementNote.of(
-                        state.since(),
-                        context.writer(),
-                        searches.stream()
-                                .filter(search -> !state.clear().contains(search.location))
-                                .flatMap(search -> search.result().stream())
-                                .toList(),
-                        context.dismissRequest()));
+        List<OlderBackups> listed = searches.stream()
+                .filter(search -> search.state().isPresent())
+                .flatMap(search -> search.found.stream())
+                .toList();
+        return ReplacementNote.of(data, replacement.toRestore(), listed, context);
+    }
+
+    /** Logs the note if it is new, or has another cause. */
+    public void logNote() {
+        Optional<ReplacementNote> note = note();
+        Optional<Doubt> cause = note.map(ReplacementNote::doubt);
+        if (!logged.getAndSet(cause).equals(cause)) {
+            note.ifPresent(shown -> shown.headline()
+                    .ifPresentOrElse(
+                            headline -> LOG.warn("{}. {}", headline, shown.message()),
+                            () -> LOG.info("{}", shown.message())));
+        }
     }
 
     /** Says for each location that may have backups of the own writer why that is not known yet. */
     List<String> unsearched() {
-        Optional<ReplacementState> state = replacement.stateOfNote();
+        Optional<ReplacementState> state = data.awaitingRestore();
         return searches.stream()
                 .filter(search -> state.isPresent() && !state.get().clear().contains(search.location))
                 .flatMap(search ->
@@ -106,7 +114,7 @@ public final class ReplacementSearch {
         for (Search search : searches) {
             if (search.location.equals(target) && lacksResult(search)) {
                 try {
-                    replacement.askMembers();
+                    replacement.cluster().askMembers();
                     search.list();
                 } catch (RejectedRequestException e) {
                     throw new ExplainedException(String.valueOf(e.getMessage()), e);
@@ -125,14 +133,14 @@ public final class ReplacementSearch {
     }
 
     private boolean lacksResult(Search search) {
-        return search.state().isPresent() && replacement.found(search.location).isEmpty();
+        return search.state().isPresent() && search.found.isEmpty();
     }
 
     /** Starts the searches that are due. */
     public synchronized void startIfDue() {
         for (Search search : searches) {
             if (!closed
-                    && (search.state().isPresent() || replacement.hasToolRestoreFor(search.location))
+                    && (search.hasNote() || search.isListingDue())
                     && search.thread.filter(Thread::isAlive).isEmpty()
                     && now() - search.nextRun >= 0) {
                 Thread thread = new Thread(search, "outrigger-backup-search");
@@ -168,7 +176,6 @@ public final class ReplacementSearch {
     private final class Search implements Runnable {
 
         private final Location location;
-        private final boolean onlyRead;
 
         /** Guarded by the enclosing object. */
         private Optional<Thread> thread = Optional.empty();
@@ -176,40 +183,44 @@ public final class ReplacementSearch {
         /** Why the location may have older backups of the own writer, as the rest of a sentence about it. */
         private volatile Optional<String> doubt = Optional.of("is being searched");
 
-        /** Whether a listing has failed although the own writer is known to have had backups here. */
-        private volatile boolean hasUnlistedOwn;
+        private volatile Optional<OlderBackups> found = Optional.empty();
 
         private volatile long nextRun = now();
-        private long nextListing = nextRun;
+        private volatile long listedAt = nextRun - QUIET.toNanos();
+        private volatile long pause;
         private long backoff = POLL.toNanos();
 
-        private Search(Location location, boolean onlyRead) {
+        private Search(Location location) {
             this.location = location;
-            this.onlyRead = onlyRead;
         }
 
-        /** Returns empty if there is nothing to search for. A location that may fill is searched once in each process. */
+        /** Returns empty unless the whole location is to be listed. Until the first backup, it may be mounted before each start. */
         private Optional<ReplacementState> state() {
-            return replacement
-                    .stateOfNote()
-                    .filter(state -> !state.clear().contains(location)
-                            || (replacement.found(location).isEmpty() && state.mayFill(location)));
+            return data.awaitingRestore()
+                    .filter(state -> !state.clear().contains(location) || (found.isEmpty() && !state.backedUp()));
         }
 
-        private Optional<OlderBackups> result() {
-            return replacement
-                    .found(location)
-                    .or(() -> Optional.of(OlderBackups.UNLISTED_OWN).filter(any -> hasUnlistedOwn));
+        private boolean hasNote() {
+            return state().isPresent() || data.record().sighting(location).isPresent();
+        }
+
+        private boolean isListingDue() {
+            return data.record().adoption(location).isPresent()
+                    || now() - listedAt >= Math.max(pause, (hasNote() ? REFRESH : QUIET).toNanos());
         }
 
         @Override
         public void run() {
             try {
-                settleToolRestores();
-                if (replacement.askMembers() && state().isPresent() && now() - nextListing >= 0) {
-                    long begin = now();
-                    list();
-                    nextListing = now() + Math.max(REFRESH.toNanos(), PAUSE_FACTOR * (now() - begin));
+                if (replacement.cluster().askMembers()) {
+                    replacement.cluster().share();
+                    // Another member may have adopted them.
+                    if (isListingDue() || !replacement.toRestore().stream().allMatch(data::isForeign)) {
+                        long begin = now();
+                        list();
+                        pause = state().isPresent() ? PAUSE_FACTOR * (now() - begin) : 0;
+                        listedAt = begin;
+                    }
                 }
                 backoff = POLL.toNanos();
             } catch (IOException | RejectedRequestException | RuntimeException | OutOfMemoryError e) {
@@ -231,58 +242,34 @@ public final class ReplacementSearch {
                     : ". The node tries again by itself.";
         }
 
-        private void settleToolRestores() throws IOException, RejectedRequestException {
-            if (replacement.hasToolRestoreFor(location)) {
-                try (BackupRepository repository = repositories.open(location)) {
-                    replacement.settleToolRestores(repository, onlyRead);
-                }
-            }
-        }
-
         private void list() throws IOException, RejectedRequestException {
             try (BackupRepository repository = repositories.open(location)) {
-                tryToHold(repository);
-                Optional<ReplacementState> state = state();
-                if (state.isEmpty()) {
-                    return;
+                try {
+                    replacement.review(repository, false);
+                } finally {
+                    // Also if the store refuses the hold, since the note must tell what cannot be read.
+                    if (state().isPresent() && !Thread.currentThread().isInterrupted()) {
+                        listAll(repository);
+                    }
                 }
-                OlderBackups older = find(repository, state.get());
-                boolean isHeld = state.get().held().contains(location);
-                replacement.found(location, older);
-                replacement.searched(location, older.isNone() && (onlyRead || isHeld));
-                doubt = Optional.empty();
             }
+            doubt = Optional.empty();
             replacement.changed();
-            replacement.endIfRestored();
-            note().filter(any -> !logged.getAndSet(true))
-                    .ifPresent(note -> note.headline()
-                            .ifPresentOrElse(
-                                    headline -> LOG.warn("{}. {}", headline, note.message()),
-                                    () -> LOG.info("{}", note.message())));
         }
 
-        private OlderBackups find(BackupRepository repository, ReplacementState state)
-                throws IOException, RejectedRequestException {
-            boolean hadOwn =
-                    result().isEmpty() && new StoredRecords(repository, context, state).hadOwnBackups(Set.of());
-            try {
-                return replacement.find(repository, state);
-            } catch (IOException e) {
-                // Only the manifests may be out of reach, which the check of the locations does not notice.
-                hasUnlistedOwn = hasUnlistedOwn || hadOwn;
-                throw e;
+        private void listAll(BackupRepository repository) throws IOException, RejectedRequestException {
+            OlderBackups older = OlderBackups.find(catalog, repository, context, data);
+            if (older.own().isPresent() && data.record().sighting(location).isEmpty()) {
+                BackupEntry own = older.own().get();
+                data.change(next -> next.sightings.putIfAbsent(
+                        location, new Sighting(location, own.id(), own.time(), true, Optional.empty())));
+                replacement.review(repository, false);
             }
-        }
-
-        /** A node that may only read needs the note too. No backup begins without the hold. */
-        private void tryToHold(BackupRepository repository) {
-            try {
-                if (!onlyRead) {
-                    replacement.hold(repository);
-                }
-            } catch (IOException e) {
-                LOG.debug("The older backups at {} have no hold yet", location, e);
-            }
+            found = Optional.of(older);
+            boolean isClear = older.isNone() && data.record().sighting(location).isEmpty();
+            data.newData()
+                    .update(state ->
+                            state.withClear(location, isClear && state.held().contains(location)));
         }
     }
 }

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.replacement;
 
+import static dev.outrigger.backup.internal.replacement.JsonSets.parse;
+import static dev.outrigger.backup.internal.replacement.JsonSets.sorted;
+
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -10,18 +13,16 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a node has found out since it started with a new state directory. The members of a cluster exchange and merge it. Immutable.
+ * What a node has found out since it started with new data. The members of a cluster exchange and merge it. Immutable.
  *
- * @param since when the state directory was created; in a cluster, the first one
- * @param backedUp whether a backup was begun since then. Until then all backups are older, whatever the clocks say
+ * @param since when the node started with new data; in a cluster, when the first member did
+ * @param backedUp whether a backup was begun since then
  * @param held the locations at which the older backups of the own writer have a hold, if there are any
  * @param clear the locations that have no older backup
  * @param restored the last backup of which tables were restored
@@ -65,9 +66,8 @@ public record ReplacementState(
                 since, backedUp, held, isClear ? union(clear, Set.of(location)) : changed, restored);
     }
 
-    /** Tells whether a location was empty, but may be mounted or filled before the first backup. */
-    boolean mayFill(Location location) {
-        return !backedUp && clear.contains(location);
+    ReplacementState withoutRestored() {
+        return new ReplacementState(since, backedUp, held, clear, Optional.empty());
     }
 
     ReplacementState withRestored(Restored more) {
@@ -109,10 +109,6 @@ public record ReplacementState(
                                 .strings("tables", sorted(last.tables())));
     }
 
-    private static List<String> sorted(Set<?> values) {
-        return values.stream().map(Object::toString).sorted().toList();
-    }
-
     /**
      * Reads the fields of a state.
      *
@@ -137,11 +133,5 @@ public record ReplacementState(
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
             throw new IOException("The state of the replacement notice is damaged.", e);
         }
-    }
-
-    private static <T> Set<T> parse(JsonObject json, String name, Function<String, T> parser) {
-        return json.optionalStrings(name).orElse(List.of()).stream()
-                .map(parser)
-                .collect(Collectors.toUnmodifiableSet());
     }
 }

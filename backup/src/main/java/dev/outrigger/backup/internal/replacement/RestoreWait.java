@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.replacement;
 
 import dev.outrigger.backup.internal.context.Safeguards;
+import dev.outrigger.backup.internal.manifest.Stamp.Doubt;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonFormatException;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a single node with a new state directory unready and its backups paused, if {@code backup-wait-for-restore} is set.
+ * Keeps a single node with new data unready and its backups paused, if {@code backup-wait-for-restore} is set.
  *
  * <pre>
  *   searching ──► no backups of the own writer ──────────────────► ready
@@ -82,7 +83,7 @@ public final class RestoreWait {
     /** Called when the note or a search has changed. Returns whether the wait has begun or ended. */
     public synchronized boolean update() {
         Optional<String> before = reason;
-        reason = replacement.stateOfNote().flatMap(state -> whyWait(state.since()));
+        reason = replacement.data().awaitingRestore().flatMap(state -> whyWait(state.since()));
         safeguards.waitForRestore(reason.isPresent());
         if (!reason.equals(before)) {
             reason.ifPresentOrElse(gate::close, gate::open);
@@ -93,8 +94,7 @@ public final class RestoreWait {
     private Optional<String> whyWait(Instant since) {
         // Before the note, since a search publishes its note before its end.
         List<String> unsearched = search.unsearched();
-        Optional<ReplacementNote> note =
-                search.note().filter(found -> found.own().isPresent());
+        Optional<ReplacementNote> note = search.note().filter(found -> found.doubt() == Doubt.NEW_DATA);
         if (note.isPresent()) {
             record(false, since);
             return Optional.of(Sentences.join(note.get().cause(), note.get().remedy()));
@@ -104,7 +104,11 @@ public final class RestoreWait {
             return Optional.empty();
         }
         return Optional.of(Sentences.join(
-                "This node has a new state directory, and does not know yet whether it must restore a backup",
+                "This node has "
+                        + (replacement.data().record().wasEmptied
+                                ? "started with an empty data directory"
+                                : "a new state directory")
+                        + ", and does not know yet whether it must restore a backup",
                 String.join(" ", unsearched)));
     }
 

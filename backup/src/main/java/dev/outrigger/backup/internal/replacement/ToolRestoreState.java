@@ -1,8 +1,10 @@
 package dev.outrigger.backup.internal.replacement;
 
+import static dev.outrigger.backup.internal.replacement.JsonSets.parse;
+import static dev.outrigger.backup.internal.replacement.JsonSets.sorted;
+
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
@@ -13,8 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a node remembers of restores by the backup tool. Immutable.
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param known the ids of the restores whose markers may still have a record
  * @param superseded the ids of the node's own restores that were unfinished then
  * @param encrypted names an encrypted backup among them for people, until the node has made a backup
- * @param unsettled those of which the holds do not know yet, the oldest first
+ * @param unsettled those that {@link PresentData} has not taken over yet, the oldest first
  */
 record ToolRestoreState(
         Optional<Instant> learnedAt,
@@ -38,11 +38,11 @@ record ToolRestoreState(
     private static final int FORMAT_VERSION = 1;
 
     /**
-     * A restore that is not yet recorded at all locations.
+     * A restore that may end the replacement notice.
      *
      * @param tables those that have reached this node
      * @param isWhole whether these are all tables of the backup
-     * @param recorded the locations whose holds know of the restore; empty unless the backup had a hold
+     * @param time when the tool began; empty if release 0.5.0 has stored the restore
      */
     record Unsettled(
             String restore,
@@ -50,13 +50,7 @@ record ToolRestoreState(
             Instant backupTime,
             Set<TableName> tables,
             boolean isWhole,
-            Set<Location> recorded) {
-
-        Unsettled recordedAt(Location location) {
-            Set<Location> more =
-                    Stream.concat(recorded.stream(), Stream.of(location)).collect(Collectors.toUnmodifiableSet());
-            return new Unsettled(restore, backup, backupTime, tables, isWhole, more);
-        }
+            Optional<Instant> time) {
 
         private void write(JsonWriter json) {
             json.field("restore_id", restore)
@@ -64,7 +58,7 @@ record ToolRestoreState(
                     .field("backup_time", backupTime)
                     .strings("tables", sorted(tables))
                     .field("whole", isWhole)
-                    .strings("recorded", sorted(recorded));
+                    .field("time", time.map(Instant::toString).orElse(null));
         }
 
         private static Unsettled read(JsonObject json) {
@@ -74,7 +68,7 @@ record ToolRestoreState(
                     Instant.parse(json.string("backup_time")),
                     parse(json, "tables", TableName::new),
                     json.optionalBoolean("whole").orElse(false),
-                    parse(json, "recorded", Location::parse));
+                    json.optionalString("time").map(Instant::parse));
         }
     }
 
@@ -99,10 +93,6 @@ record ToolRestoreState(
                 .objects("unsettled", unsettled, (fields, restore) -> restore.write(fields));
     }
 
-    private static List<String> sorted(Set<?> values) {
-        return values.stream().map(Object::toString).sorted().toList();
-    }
-
     /** @throws IOException if the fields are malformed, or of a later version */
     static ToolRestoreState read(JsonObject json) throws IOException {
         try {
@@ -118,11 +108,5 @@ record ToolRestoreState(
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
             throw new IOException("The record of restores by the backup tool is damaged", e);
         }
-    }
-
-    private static <T> Set<T> parse(JsonObject json, String name, Function<String, T> parser) {
-        return json.optionalStrings(name).orElse(List.of()).stream()
-                .map(parser)
-                .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -123,8 +124,8 @@ public final class ToolRestores {
                 restore.location(),
                 here.size(),
                 restore.tables().size());
-        return Optional.of(
-                new Unsettled(restore.restore().value(), backup, restore.backupTime(), here, isWhole, Set.of()));
+        return Optional.of(new Unsettled(
+                restore.restore().value(), backup, restore.backupTime(), here, isWhole, Optional.of(restore.time())));
     }
 
     /** Stores what was learned, unless that is done. No restore may be requested before, or the next start would supersede it. */
@@ -138,7 +139,7 @@ public final class ToolRestores {
         }
     }
 
-    synchronized void update(UnaryOperator<ToolRestoreState> change) throws IOException {
+    private synchronized void update(UnaryOperator<ToolRestoreState> change) throws IOException {
         save();
         ToolRestoreState changed = change.apply(state);
         if (!changed.equals(state)) {
@@ -152,8 +153,23 @@ public final class ToolRestores {
         DurableFile.forceDirectory(requireNonNull(file.toAbsolutePath().getParent()));
     }
 
-    List<Unsettled> unsettled() {
-        return state.unsettled();
+    /** Returns the restores that may end the replacement notice, the oldest first. */
+    List<Recovery> recoveries() {
+        return state.unsettled().stream()
+                .map(restore -> new Recovery(
+                        restore.backup(),
+                        Optional.empty(),
+                        Optional.of(restore.backupTime()),
+                        restore.tables(),
+                        Collections.max(List.of(
+                                restore.backupTime(),
+                                restore.time().or(state::learnedAt).orElse(Instant.EPOCH))),
+                        restore.isWhole()))
+                .toList();
+    }
+
+    void forgetRecoveries() throws IOException {
+        update(saved -> saved.withUnsettled(List.of()));
     }
 
     /** Tells whether a restore of the node is older than one by the tool, whose tables it must not replace. */

@@ -1,8 +1,11 @@
 /**
- * Keeps a node that has lost its disk from hiding or deleting the backups that it needs.
+ * Keeps a node from hiding or deleting backups that its present data has not made.
  *
- * <p>A <em>replacement</em> is a node, or a whole cluster, that has started with a new state directory and finds older backups. It cannot know
- * whether it replaces their writer, so it shows a <em>note</em> until one of them is restored or an operator dismisses the note.
+ * <p>The <em>lineage</em> lists the backups that the data has made or <em>adopted</em>. Any other backup of the node's writer is
+ * <em>foreign</em>, and raises the replacement notice (the <em>note</em>). A complete restore or a dismissal adopts it. The data is
+ * <em>new</em> from a start with a new state directory or an emptied data directory until such a restore or dismissal.
+ *
+ * <p>{@code PresentData} has the answers, {@code LocationReview} applies the rule to a location, and {@code Replacement} is what jobs call.
  */
 @NullMarked
 package dev.outrigger.backup.internal.replacement;

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.retention;
 
-import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.HoldName;
 import dev.outrigger.backup.internal.names.InterimName;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -73,9 +72,9 @@ public final class Holds {
         return holds.stream().map(HoldName::sequence).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Tells whether the tables of a hold were restored, so that it may have expired. */
-    public boolean mayHaveExpired() {
-        return names.stream().anyMatch(hold -> hold.restored().isPresent());
+    /** Reads the interim records, and returns what they and these holds tell. */
+    public Losses readLosses() throws IOException {
+        return new Losses(names, listInterimRecords());
     }
 
     /** Returns the interim backups of all losses. Reads the records after the holds, since a record is written before its hold is removed. */
@@ -149,9 +148,9 @@ public final class Holds {
     }
 
     /**
-     * Records a restore in the holds from a sequence number on, unless their backups have a table that was not restored.
+     * Records a {@linkplain LastTables complete} restore in the holds from a sequence number on.
      *
-     * <p>If such a table was gone before the loss, the hold stays as it is for the last copies of that table. An interim record then tells
+     * <p>If a table was gone before the loss, the hold stays as it is for the last copies of that table. An interim record then tells
      * the tool that later backups are real.
      *
      * @param backups all backups of the writer
@@ -166,21 +165,10 @@ public final class Holds {
             if (isCovered(hold, backups, tables)) {
                 repository.records().write(restored, new byte[0]);
                 repository.records().remove(List.of(hold));
-            } else if (isCovered(hold, sinceLastOfAllTables(hold, backups), tables)) {
+            } else {
                 write(InterimName.of(restored));
             }
         }
-    }
-
-    /** Leaves out the backups before the last one that is known to have all tables of the node that was lost. */
-    private static List<WriterBackup> sinceLastOfAllTables(HoldName hold, List<WriterBackup> backups) {
-        long last = backups.stream()
-                .filter(backup -> backup.sequence() <= hold.sequence() && !backup.partial())
-                .filter(backup -> backup.id().value().startsWith(BackupId.SCHEDULED_PREFIX))
-                .mapToLong(WriterBackup::sequence)
-                .max()
-                .orElse(0);
-        return backups.stream().filter(backup -> backup.sequence() >= last).toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.retention;
 
+import dev.outrigger.backup.internal.context.Ownership.Standing;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.HoldName;
 import dev.outrigger.backup.internal.names.RuleName;
@@ -29,6 +30,8 @@ import java.util.stream.Collectors;
  *     somebody {@linkplain DroppedTables declares} that it was dropped. If all copies of a table are damaged, all of them stay.
  * </ul>
  *
+ * <p>Only the backups of the node's present data count and expire, as their {@link Standing} tells.
+ *
  * <p>A backup whose damage is not certain is not counted on, and stays wherever it would if it were good.
  *
  * <p>The backups of a {@linkplain HoldName hold} count by themselves too, and the newest good one of them stays.
@@ -39,8 +42,7 @@ import java.util.stream.Collectors;
  */
 public final class Retention {
 
-    private static final String HELD =
-            " from before its writer started with a new state directory, and later backups may be empty";
+    private static final String HELD = " from before a replacement notice, and later backups may be empty";
 
     private Retention() {}
 
@@ -57,6 +59,47 @@ public final class Retention {
             Optional<RetentionRule> rule, List<WriterBackup> backups, LibraryNames names, Location location) {
         List<WriterBackup> newestFirst =
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
+        List<WriterBackup> counted =
+                newestFirst.stream().filter(backup -> !backup.isForeign()).toList();
+        Map<BackupId, RetentionDecision> ofCounted = decideAmong(rule, counted, names, location);
+        List<WriterBackup> own = withoutRivals(counted);
+        Map<BackupId, RetentionDecision> ofOwn =
+                own.size() < counted.size() ? decideAmong(rule, own, names, location) : Map.of();
+        String until =
+                " is dismissed with " + names.adminRequest("DELETE", "/replacement") + ", or ends with a restore";
+        Keep foreign = new Keep(
+                "this node's present data has not made it. No retention rule deletes it until the replacement notice"
+                        + until);
+
+        Map<BackupId, RetentionDecision> decisions = new LinkedHashMap<>();
+        for (WriterBackup backup : newestFirst) {
+            RetentionDecision decision = ofCounted.getOrDefault(backup.id(), foreign);
+            if (decision instanceof Delete) {
+                decision = backup.standing() == Standing.FROZEN
+                        ? new Keep(
+                                "it is older than the replacement notice. No retention rule deletes it until the notice"
+                                        + until)
+                        : ofOwn.getOrDefault(backup.id(), decision);
+            }
+            decisions.put(backup.id(), decision);
+        }
+        return decisions;
+    }
+
+    /** Leaves out the dismissed backups that could displace another kind of backup, since they are newer. */
+    private static List<WriterBackup> withoutRivals(List<WriterBackup> newestFirst) {
+        long oldestOwn = newestFirst.stream()
+                .filter(backup -> backup.standing() != Standing.DISMISSED)
+                .mapToLong(WriterBackup::sequence)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return newestFirst.stream()
+                .filter(backup -> backup.standing() != Standing.DISMISSED || backup.sequence() < oldestOwn)
+                .toList();
+    }
+
+    private static Map<BackupId, RetentionDecision> decideAmong(
+            Optional<RetentionRule> rule, List<WriterBackup> newestFirst, LibraryNames names, Location location) {
         Map<BackupId, String> lastCopies = copies(newestFirst);
         Map<BackupId, String> held = held(newestFirst);
         Map<BackupId, String> periods =
@@ -171,7 +214,11 @@ public final class Retention {
 
     /** Returns the backups that have a copy of a table which must stay, and the reason. */
     public static Map<BackupId, String> lastCopies(List<WriterBackup> newestFirst) {
-        Map<BackupId, String> reasons = copies(newestFirst);
+        Map<BackupId, String> reasons = copies(
+                newestFirst.stream().filter(backup -> !backup.isForeign()).toList());
+        copies(newestFirst.stream().filter(WriterBackup::isForeign).toList())
+                .forEach((id, reason) ->
+                        reasons.put(id, reason + " among the backups that this node's present data has not made"));
         reasons.putAll(held(newestFirst));
         newestFirst.forEach(backup -> backup.soundCopy().ifPresent(copy -> reasons.put(backup.id(), copy.reason())));
         return reasons;

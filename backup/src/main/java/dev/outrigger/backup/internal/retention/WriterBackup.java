@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.retention;
 
+import dev.outrigger.backup.internal.context.Ownership.Standing;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.HoldName;
 import dev.outrigger.backup.internal.names.InterimName;
@@ -28,6 +29,7 @@ import java.util.Set;
  * @param partial whether some of the requested tables have failed
  * @param times when it was made
  * @param soundCopy present if a change record keeps the backup
+ * @param standing whether it belongs to the present data of the node
  */
 public record WriterBackup(
         BackupId id,
@@ -43,7 +45,8 @@ public record WriterBackup(
         boolean passed,
         boolean partial,
         BackupTimes times,
-        Optional<SoundCopy> soundCopy) {
+        Optional<SoundCopy> soundCopy,
+        Standing standing) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST = Comparator.comparingLong(WriterBackup::sequence)
             .thenComparing(WriterBackup::id)
@@ -67,7 +70,8 @@ public record WriterBackup(
                 passed,
                 partial,
                 times,
-                soundCopy);
+                soundCopy,
+                standing);
     }
 
     WriterBackup withHold(Optional<Long> first, Optional<Long> latestLoss) {
@@ -85,7 +89,8 @@ public record WriterBackup(
                 passed,
                 partial,
                 times,
-                soundCopy);
+                soundCopy,
+                standing);
     }
 
     WriterBackup withSoundCopy(SoundCopy copy) {
@@ -103,7 +108,31 @@ public record WriterBackup(
                 passed,
                 partial,
                 times,
-                Optional.of(copy));
+                Optional.of(copy),
+                standing);
+    }
+
+    WriterBackup withStanding(Standing other) {
+        return new WriterBackup(
+                id,
+                sequence,
+                rule,
+                sizeBytes,
+                tables,
+                verification,
+                damagedTables,
+                hold,
+                loss,
+                suspect,
+                passed,
+                partial,
+                times,
+                soundCopy,
+                other);
+    }
+
+    public boolean isForeign() {
+        return standing == Standing.FOREIGN;
     }
 
     /** Tells whether retention must not count on the backup. */

@@ -1,11 +1,13 @@
 package dev.outrigger.backup.internal.retention;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.ChangeRecordName;
 import dev.outrigger.backup.internal.names.IndexEntry;
@@ -57,6 +59,7 @@ public final class WriterBackups {
     /** One instance of each name: a thousand backups of a thousand tables would need a million. */
     private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
 
+    private final Map<BackupId, Stamp> stamps = new ConcurrentHashMap<>();
     private final List<IndexEntry> unused = new ArrayList<>();
 
     /** Whether each series with an unverified backup was marked as damaged when the backups were read. */
@@ -199,13 +202,23 @@ public final class WriterBackups {
     /** Returns the backups that {@link #read} has found. */
     public List<WriterBackup> known() {
         Map<BackupId, SoundCopy> sound = SoundCopies.find(changes, backups);
+        Ownership ownership = writer.equals(context.writer()) ? context.ownership() : Ownership.OF_ALL;
+        boolean hasForeign = backups.stream()
+                .anyMatch(backup ->
+                        ownership.isForeign(stamp(backup), backup.times().requested()));
         List<WriterBackup> known = backups.stream()
+                .map(backup -> backup.withStanding(
+                        ownership.of(stamp(backup), backup.times().requested(), hasForeign)))
                 .map(backup -> Optional.ofNullable(sound.get(backup.id()))
                         .map(backup::withSoundCopy)
                         .orElse(backup))
                 .map(dropped.orElseThrow()::removeFrom)
                 .toList();
         return holds.map(read -> read.applyTo(known, interims)).orElse(known);
+    }
+
+    private Optional<Stamp> stamp(WriterBackup backup) {
+        return Optional.ofNullable(stamps.get(backup.id()));
     }
 
     /** Returns a backup of which somebody has found damage since the backups were read. */
@@ -311,6 +324,7 @@ public final class WriterBackups {
             return Optional.empty();
         }
         Summary summary = found.get();
+        summary.origin().flatMap(BackupOrigin::stamp).ifPresent(stamp -> stamps.put(entry.id(), stamp));
         summary.series().ifPresent(series -> seriesBySequence.put(entry.sequence(), series));
         List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
         boolean passed = own.stream().anyMatch(name -> name.outcome().isFine());
@@ -331,7 +345,8 @@ public final class WriterBackups {
                 passed,
                 summary.partial(),
                 summary.times(),
-                Optional.empty()));
+                Optional.empty(),
+                Ownership.Standing.OWN));
     }
 
     private boolean isDamaged(SeriesId series, BackupId unverified) throws IOException {

@@ -104,12 +104,16 @@ public final class SeriesChoice {
     private Optional<Manifest> newest(RuleName rule) throws IOException, BadManifestException {
         List<IndexEntry> entries = repository.index().entries(context.writer());
         for (int i = entries.size() - 1; i >= Math.max(0, entries.size() - MAX_SEARCHED); i--) {
-            Optional<BackupOrigin> origin = Optional.of(
-                    new BackupOrigin(context.writer(), entries.get(i).sequence(), Optional.of(rule)));
+            long sequence = entries.get(i).sequence();
             Optional<Manifest> backup = repository
                     .ownManifests()
                     .readOrMalformed(entries.get(i).id())
-                    .filter(found -> found.status().isBackup() && found.origin().equals(origin));
+                    .filter(found -> found.status().isBackup()
+                            && found.origin()
+                                    .filter(origin ->
+                                            origin.writer().equals(context.writer()) && origin.sequence() == sequence)
+                                    .flatMap(BackupOrigin::rule)
+                                    .equals(Optional.of(rule)));
             if (backup.isPresent()) {
                 return backup;
             }

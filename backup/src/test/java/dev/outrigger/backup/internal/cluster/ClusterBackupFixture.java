@@ -11,6 +11,7 @@ import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
@@ -96,7 +97,8 @@ final class ClusterBackupFixture {
                 Seeds.newRandom(),
                 new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
                 LibraryNames::unchanged,
-                new KnownFiles());
+                new KnownFiles(),
+                Ownership.OF_ALL);
     }
 
     /** Returns the context of a member that still assumes that it leads the requested shards. */

@@ -13,6 +13,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Product;
@@ -96,7 +97,8 @@ final class BackupFixture {
                 Seeds.newRandom(),
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
-                new KnownFiles());
+                new KnownFiles(),
+                Ownership.OF_ALL);
     }
 
     /** Creates an attempt of a new process. */

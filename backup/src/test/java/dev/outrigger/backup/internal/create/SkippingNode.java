@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.ReuseLimit;
 import dev.outrigger.backup.internal.encryption.Encryption;
@@ -36,6 +37,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.health.internal.Progress;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.TaskResult;
 import java.io.ByteArrayInputStream;
@@ -160,7 +162,8 @@ final class SkippingNode {
                 names,
                 new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, reuseLimit),
                 LibraryNames::unchanged,
-                known);
+                known,
+                Ownership.OF_ALL);
     }
 
     BackupId last() {

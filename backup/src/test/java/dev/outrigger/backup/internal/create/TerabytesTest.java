@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
 import dev.outrigger.backup.internal.deletion.GarbageCollection;
@@ -96,7 +97,8 @@ class TerabytesTest {
                     usual.random(),
                     new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool")),
                     usual.names(),
-                    new KnownFiles());
+                    new KnownFiles(),
+                    Ownership.OF_ALL);
         }
 
         public static void main(String[] arguments) throws Exception {

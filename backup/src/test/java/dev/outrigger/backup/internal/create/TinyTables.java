@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.cluster.ReusableShards;
 import dev.outrigger.backup.internal.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.known.KnownFiles;
@@ -37,6 +38,7 @@ import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.health.internal.Progress;
 import dev.outrigger.naming.LibraryNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -117,7 +119,8 @@ final class TinyTables {
                 new Random(boots),
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
-                new KnownFiles());
+                new KnownFiles(),
+                Ownership.OF_ALL);
     }
 
     BackupAttempt attempt(BackupContext process, JobControl control) {

@@ -12,6 +12,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
@@ -175,7 +176,8 @@ class FullDiskJobsTest {
                 Seeds.newRandom(),
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
-                new KnownFiles());
+                new KnownFiles(),
+                Ownership.OF_ALL);
         BackupRequest request = new BackupRequest(
                 ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(

@@ -13,6 +13,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.RestorePriority;
@@ -89,7 +90,8 @@ public final class RestoreFixture {
                 Seeds.newRandom(),
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
-                new KnownFiles());
+                new KnownFiles(),
+                Ownership.OF_ALL);
         BackupRequest request = new BackupRequest(
                 ID,
                 TestRepository.MEMORY,

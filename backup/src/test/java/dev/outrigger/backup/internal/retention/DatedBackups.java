@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.retention;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -48,7 +49,8 @@ final class DatedBackups {
                 false,
                 traits.contains("%"),
                 new BackupTimes(requested, Optional.of(stored)),
-                Optional.empty());
+                Optional.empty(),
+                Ownership.Standing.OWN);
     }
 
     /** Returns the reasons of the backups that stay, by their sequence numbers. */

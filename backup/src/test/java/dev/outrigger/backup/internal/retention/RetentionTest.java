@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
@@ -79,7 +80,8 @@ class RetentionTest {
                     word.contains("+"),
                     false,
                     new BackupTimes(Instant.EPOCH, Optional.empty()),
-                    Optional.empty()));
+                    Optional.empty(),
+                    Ownership.Standing.OWN));
         }
         return backups;
     }

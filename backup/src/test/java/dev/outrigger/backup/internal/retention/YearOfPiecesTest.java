@@ -6,6 +6,7 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupRequest;
@@ -172,7 +173,8 @@ class YearOfPiecesTest {
                 usual.random(),
                 new PieceSettings((at, rule) -> seriesLength, FILE_BYTES, directory.resolve("spool")),
                 usual.names(),
-                new KnownFiles());
+                new KnownFiles(),
+                Ownership.OF_ALL);
     }
 
     /** @param daily whether the daily cleanup follows, which looks at the whole location and would take most of the test's time */

@@ -1,12 +1,13 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Stamp.Doubt;
 import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.InterimName;
 import dev.outrigger.backup.internal.retention.DroppedTables;
+import dev.outrigger.backup.internal.retention.LastTables;
+import dev.outrigger.backup.internal.retention.Losses;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class Objections {
 
     private final OpenLocation at;
     private final WriterHistory history;
+    private final Losses losses;
     private final Map<BackupId, Set<TableName>> dropped;
 
     /**
@@ -30,6 +32,7 @@ final class Objections {
     private Objections(OpenLocation at, WriterHistory history, Map<BackupId, Set<TableName>> dropped) {
         this.at = at;
         this.history = history;
+        this.losses = history.listing().losses();
         this.dropped = dropped;
     }
 
@@ -45,6 +48,7 @@ final class Objections {
         PastBackup.Content content = backup.content().orElseThrow();
         // The doubt that it is empty comes first. An operator who reads only "partial" might settle for it.
         return interim(backup)
+                .or(() -> ofTwoNodes(backup))
                 .or(() -> damaged(backup))
                 .or(() -> partial(backup, content))
                 .or(() -> outOfOrder(backup, content))
@@ -58,24 +62,43 @@ final class Objections {
     }
 
     private Optional<Objection> interim(PastBackup backup) {
-        return lossBefore(backup)
-                .map(loss -> new Objection(
-                        ExitCode.NEEDS_ID,
-                        "may be empty",
-                        subject(backup) + " may be empty, because the node made it after it had lost its disk, and "
-                                + (WriterListing.isRestored(loss)
-                                        ? "before it was restored"
-                                        : "no older backup has been restored since")
-                                + ". If the node did have its data then, give the id "
-                                + backup.id().clientId()));
+        if (doubt(backup) != Doubt.NEW_DATA) {
+            return Optional.empty();
+        }
+        return Optional.of(new Objection(
+                ExitCode.NEEDS_ID,
+                "may be empty",
+                subject(backup) + " may be empty, because the node made it after it had lost its disk, and "
+                        + (losses.open().lower(backup.sequence()) == null
+                                ? "before it was restored"
+                                : "no older backup has been restored since")
+                        + ". If the node did have its data then, give the id "
+                        + backup.id().clientId()));
     }
 
-    /** A node also places a hold if its writer has only begun a backup. Such a hold has nothing to go back to. */
-    private Optional<InterimName> lossBefore(PastBackup backup) {
-        long oldest = history.backups().get(history.backups().size() - 1).sequence();
-        return history.listing().losses().stream()
-                .filter(loss -> loss.includes(backup.sequence()) && loss.sequence() >= oldest)
-                .max(Comparator.comparingLong(InterimName::restored));
+    private Doubt doubt(PastBackup backup) {
+        return losses.doubt(
+                backup.sequence(),
+                backup.stamp(),
+                history.backups().get(history.backups().size() - 1).sequence());
+    }
+
+    /** While the newest backup shows two nodes, no older one is advised either: it could be that of the copy. */
+    private Optional<Objection> ofTwoNodes(PastBackup backup) {
+        if (!showsTwoNodes(backup) && !showsTwoNodes(history.backups().get(0))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Objection(
+                        ExitCode.NEEDS_ID,
+                        "may be of another node",
+                        subject(backup)
+                                + " may not have the data that you want, because different data has been backed up under this writer's name,"
+                                + " as by a copy of the node or by an old snapshot of its volume. Find out which backup is the right one, and give its id"));
+    }
+
+    private boolean showsTwoNodes(PastBackup backup) {
+        return doubt(backup) == Doubt.OTHER_DATA || history.backups().stream().anyMatch(backup::isConcurrentWith);
     }
 
     private Optional<Objection> damaged(PastBackup backup) {
@@ -107,19 +130,21 @@ final class Objections {
                                 + " has the later time, and the index lacks one of them"));
     }
 
-    /** Looks back to the last scheduled backup, or a second request for the same few tables would hide the others. */
+    /** Looks back to the last backup of all tables, or a second request for the same few tables would hide the others. */
     private Optional<Objection> lackingTables(PastBackup backup, PastBackup.Content content) {
-        if (content.isScheduled()) {
+        if (content.isOfAllTables()) {
             return Optional.empty();
         }
-        Set<TableName> own = Set.copyOf(content.tables());
+        LastTables needed = new LastTables(dropped);
         for (PastBackup earlier : before(backup)) {
-            if (earlier.content().isEmpty() || lossBefore(earlier).isPresent()) {
+            if (earlier.content().isEmpty() || doubt(earlier) == Doubt.NEW_DATA) {
                 continue;
             }
-            List<TableName> lacking = earlier.content().get().tables().stream()
-                    .filter(table -> !own.contains(table) && !wasDropped(table, earlier))
-                    .toList();
+            needed.add(
+                    earlier.id(),
+                    earlier.content().get().tables(),
+                    earlier.content().get().isOfAllTables());
+            List<TableName> lacking = needed.missingIn(content.tables());
             if (!lacking.isEmpty()) {
                 return Optional.of(new Objection(
                         ExitCode.NEEDS_ID,
@@ -127,15 +152,8 @@ final class Objections {
                         subject(backup) + " was made on request, and lacks " + tables(lacking) + " of "
                                 + name(earlier)));
             }
-            if (earlier.content().get().isScheduled()) {
-                break;
-            }
         }
         return Optional.empty();
-    }
-
-    private boolean wasDropped(TableName table, PastBackup backup) {
-        return dropped.getOrDefault(backup.id(), Set.of()).contains(table);
     }
 
     private List<PastBackup> before(PastBackup backup) {

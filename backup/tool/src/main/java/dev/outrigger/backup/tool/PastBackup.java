@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
@@ -41,14 +42,15 @@ record PastBackup(
      *
      * @param tables all that were requested
      * @param failed those of them that the backup lacks
-     * @param isScheduled if so, all tables of the node were requested
+     * @param isOfAllTables whether all tables of the node are known to have been requested
      */
     record Content(
             Instant time,
             long sizeBytes,
             List<TableName> tables,
             List<TableName> failed,
-            boolean isScheduled,
+            boolean isOfAllTables,
+            Optional<Stamp> stamp,
             Recipients recipients,
             Optional<SeriesId> series) {
 
@@ -60,9 +62,10 @@ record PastBackup(
                     shared.apply(
                             manifest.tables().stream().map(ManifestTable::name).toList()),
                     shared.apply(failedTables(manifest)),
-                    // A request can name a rule too.
-                    manifest.origin().flatMap(BackupOrigin::rule).isPresent()
-                            && manifest.id().value().startsWith(BackupId.SCHEDULED_PREFIX),
+                    manifest.origin()
+                            .filter(origin -> origin.isOfAllTables(manifest.id()))
+                            .isPresent(),
+                    manifest.origin().flatMap(BackupOrigin::stamp),
                     manifest.recipients(),
                     manifest.series());
         }
@@ -73,6 +76,19 @@ record PastBackup(
                 .filter(table -> table.status() != TableStatus.COMPLETED)
                 .map(ManifestTable::name)
                 .toList();
+    }
+
+    Optional<Stamp> stamp() {
+        return content.flatMap(Content::stamp);
+    }
+
+    /** Tells whether two processes have made this backup and another one, and neither knew of the other's. */
+    boolean isConcurrentWith(PastBackup other) {
+        return stamp().flatMap(own -> other.stamp()
+                        .filter(its -> !its.process().equals(own.process())
+                                && own.seen() < other.sequence
+                                && its.seen() < sequence))
+                .isPresent();
     }
 
     Optional<Instant> time() {

@@ -170,6 +170,7 @@ final class RestoreRun {
             Map<TableName, TableDescription> descriptions = RestorableTables.describe(at, backup, output);
             node.requireRestorable(record.restore().tables());
             lockUnchanged(hadRecord);
+            tables.recordFiles();
             restoration.begin();
             try {
                 restoration.stage(at, backup, descriptions, output, invocation);

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.retention.Losses;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,10 +34,8 @@ final class WriterListing {
     private final Set<BackupId> ofOtherWriters = new HashSet<>();
     private final Set<BackupId> damaged = new HashSet<>();
     private final Set<BackupId> passed = new HashSet<>();
-    private final List<InterimName> losses = new ArrayList<>();
-
-    /** The losses that have an interim record, by their sequence numbers. */
-    private final Set<Long> recorded = new HashSet<>();
+    private final List<HoldName> holds = new ArrayList<>();
+    private final List<InterimName> interims = new ArrayList<>();
 
     private WriterListing(WriterName writer) {
         this.writer = writer.encoded();
@@ -45,14 +44,7 @@ final class WriterListing {
     static WriterListing read(BackupRepository repository, WriterName writer) throws IOException {
         WriterListing listing = new WriterListing(writer);
         repository.forEach((file, object) -> listing.add(file));
-        // The first name of a hold stays beside a record for a table that was gone before the loss.
-        // Beside its own second name, it means another loss before the next backup.
-        listing.losses.removeIf(loss -> !isRestored(loss) && listing.recorded.contains(loss.sequence()));
         return listing;
-    }
-
-    static boolean isRestored(InterimName loss) {
-        return loss.restored() != Long.MAX_VALUE;
     }
 
     /** Returns the sequence numbers in the index of the writer. */
@@ -90,9 +82,8 @@ final class WriterListing {
         return passed.contains(id);
     }
 
-    /** Returns the interim backups of each lost disk, whether it has a hold or that has expired. */
-    List<InterimName> losses() {
-        return losses;
+    Losses losses() {
+        return new Losses(holds, interims);
     }
 
     private void add(RepositoryFile file) {
@@ -109,10 +100,9 @@ final class WriterListing {
         } else if (file instanceof VerificationName result && result.outcome() == VerificationName.Outcome.DAMAGED) {
             damaged.add(result.id());
         } else if (file instanceof HoldName hold && hold.writer().equals(writer)) {
-            losses.add(InterimName.of(hold));
+            holds.add(hold);
         } else if (file instanceof InterimName interim && interim.writer().equals(writer)) {
-            losses.add(interim);
-            recorded.add(interim.sequence());
+            interims.add(interim);
         }
     }
 }

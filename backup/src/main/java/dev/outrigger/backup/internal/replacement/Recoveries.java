@@ -1,0 +1,126 @@
+package dev.outrigger.backup.internal.replacement;
+
+import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.retention.DroppedTables;
+import dev.outrigger.backup.internal.retention.Holds;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the backups of the restores that the node has recorded, and turns a complete restore into an adoption. Safe for use by many threads. */
+final class Recoveries {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final PresentData data;
+    private final WriterName writer;
+    private final Set<Location> locations;
+    private final Predicate<Location> onlyRead;
+
+    /** Where this process has looked in vain for a backup that the tool has restored. */
+    private final Map<BackupId, Set<Location>> absent = new ConcurrentHashMap<>();
+
+    Recoveries(PresentData data, WriterName writer, Set<Location> locations, Predicate<Location> onlyRead) {
+        this.data = data;
+        this.writer = writer;
+        this.locations = locations;
+        this.onlyRead = onlyRead;
+    }
+
+    /** Judges the restores from a location, and returns the backups whose restore has been complete and adopts others. */
+    List<BackupEntry> judge(BackupRepository repository) throws IOException {
+        Map<Recovery, BackupEntry> restored = find(repository);
+        if (restored.isEmpty()) {
+            return List.of();
+        }
+        // Without a notice, a hold is one that an earlier release has left.
+        NavigableSet<Long> holds = data.record().sightings.isEmpty()
+                ? Holds.read(repository, writer).readLosses().open()
+                : new TreeSet<>();
+        Predicate<BackupEntry> isLost = backup -> data.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
+        RestoreVerdict verdict = RestoreVerdict.of(repository, writer, restored, isLost);
+
+        if (!verdict.adopting().isEmpty()) {
+            Instant from = verdict.adopting().stream()
+                    .map(BackupEntry::time)
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            Instant until = Stream.concat(
+                            Stream.of(from), restored.keySet().stream().map(Recovery::time))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            data.change(next -> locations.forEach(
+                    location -> next.adoptions.put(location, new Adoption(location, until, verdict.tables(), from))));
+        }
+        if (verdict.endsWait()) {
+            data.newData().end();
+        }
+        Predicate<BackupEntry> mayCountLater = backup -> verdict.adopting().isEmpty()
+                && (backup.writer().equals(Optional.of(writer))
+                        ? isLost.test(backup)
+                        : data.newData().state().isPresent());
+        data.change(next -> {
+            next.recoveries.removeIf(each -> restored.containsKey(each) && !mayCountLater.test(restored.get(each)));
+            next.recoveries.replaceAll(each -> restored.containsKey(each) ? each.foundAt(repository.location()) : each);
+        });
+        return verdict.adopting();
+    }
+
+    private Map<Recovery, BackupEntry> find(BackupRepository repository) throws IOException {
+        Map<Recovery, BackupEntry> found = new LinkedHashMap<>();
+        for (Recovery recovery : data.record().recoveries) {
+            if (recovery.location().map(repository.location()::equals).orElse(true)) {
+                try {
+                    find(repository, recovery).ifPresent(backup -> found.put(recovery, backup));
+                } catch (BadManifestException e) {
+                    // The next process may have the right key, and the check of the upkeep tells operators.
+                    LOG.debug("The manifest of the restored backup {} cannot be read", recovery.backup(), e);
+                }
+            }
+        }
+        return found;
+    }
+
+    private Optional<BackupEntry> find(BackupRepository repository, Recovery recovery)
+            throws IOException, BadManifestException {
+        Optional<BackupEntry> backup = IndexedBackups.asBackup(
+                        repository, repository.manifests().readOrMalformed(recovery.backup()))
+                .filter(found -> recovery.backupTime().map(found.time()::equals).orElse(true));
+        if (backup.isPresent() && recovery.location().isEmpty()) {
+            withdrawDrops(repository, recovery);
+        } else if (backup.isEmpty()) {
+            Set<Location> searched = absent.computeIfAbsent(recovery.backup(), first -> ConcurrentHashMap.newKeySet());
+            searched.add(repository.location());
+            if (recovery.location().isPresent() || searched.containsAll(locations)) {
+                if (recovery.isPresumed()) {
+                    data.newData().end(); // The tool has used a location that the node does not know.
+                }
+                data.change(next -> next.recoveries.remove(recovery));
+            }
+        }
+        return backup;
+    }
+
+    /** The tool writes nothing to a location, so the node makes up for that. */
+    private void withdrawDrops(BackupRepository repository, Recovery recovery) throws IOException {
+        if (!onlyRead.test(repository.location())) {
+            DroppedTables.remove(repository, writer, recovery.tables());
+        }
+    }
+}

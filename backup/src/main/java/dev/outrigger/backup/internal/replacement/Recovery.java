@@ -1,0 +1,59 @@
+package dev.outrigger.backup.internal.replacement;
+
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Tables that the node or the backup tool has restored from one backup, and that may end the replacement notice.
+ *
+ * @param location of the backup; empty after a restore by the tool, which may have another name for it, until the node has found the backup
+ * @param backupTime tells the tool's backup from one with the same id at another location
+ * @param tables without those that a later restore has replaced
+ * @param time of the restore
+ * @param isPresumed whether the tool has restored a whole backup that the node has not found yet. Until then, the restore counts as
+ *     complete, so that an outage of the store keeps no restored node unready
+ */
+record Recovery(
+        BackupId backup,
+        Optional<Location> location,
+        Optional<Instant> backupTime,
+        Set<TableName> tables,
+        Instant time,
+        boolean isPresumed) {
+
+    Recovery foundAt(Location found) {
+        return new Recovery(backup, Optional.of(found), backupTime, tables, time, false);
+    }
+
+    Recovery without(Set<TableName> replaced) {
+        Set<TableName> left =
+                tables.stream().filter(table -> !replaced.contains(table)).collect(Collectors.toUnmodifiableSet());
+        return new Recovery(backup, location, backupTime, left, time, isPresumed);
+    }
+
+    void write(JsonWriter json) {
+        json.field("backup_id", backup.value())
+                .field("location", location.map(Location::toString).orElse(null))
+                .field("backup_time", backupTime.map(Instant::toString).orElse(null))
+                .strings("tables", JsonSets.sorted(tables))
+                .field("time", time)
+                .field("presumed", isPresumed);
+    }
+
+    static Recovery read(JsonObject json) {
+        return new Recovery(
+                new BackupId(json.string("backup_id")),
+                json.optionalString("location").map(Location::parse),
+                json.optionalString("backup_time").map(Instant::parse),
+                JsonSets.parse(json, "tables", TableName::new),
+                Instant.parse(json.string("time")),
+                json.optionalBoolean("presumed").orElse(false));
+    }
+}
