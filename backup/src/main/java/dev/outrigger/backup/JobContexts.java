@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.jobs.BackupTask;
 import dev.outrigger.backup.internal.jobs.DamageReporter;
+import dev.outrigger.backup.internal.jobs.JobOrder;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.LegacyDamage;
 import dev.outrigger.backup.internal.jobs.RestoreGate;
@@ -87,6 +88,7 @@ final class JobContexts {
                 settings.policies,
                 metrics,
                 new RestoreGate(),
+                new JobOrder(queue, jobStores.plans(), settings.placement),
                 replacement,
                 jobStores.toolRestores(),
                 filledTables(settings, locations, data),

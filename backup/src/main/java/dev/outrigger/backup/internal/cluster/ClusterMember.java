@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.cluster;
 
+import dev.outrigger.backup.internal.cluster.restore.ClaimLeases;
 import dev.outrigger.backup.internal.cluster.restore.ClusterRestores;
 import dev.outrigger.backup.internal.cluster.restore.FollowRestoreTask;
 import dev.outrigger.backup.internal.cluster.restore.Reconciler;
@@ -63,7 +64,12 @@ public final class ClusterMember implements Topology {
                 services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
         this.members = new HttpMemberClient(
                 cluster, services.queue(), shardHandler, services.backup().names());
-        this.restores = new ClusterRestores(services, placement, members::answers, rehearsal::isRunning);
+        this.restores = new ClusterRestores(
+                services,
+                placement,
+                members::answers,
+                rehearsal::isRunning,
+                new ClaimLeases(services, placement, cluster.peers().memberTimeout(), clock));
         this.reconcilerThread = new ReconcilerThread(
                 pollInterval.multipliedBy(2),
                 (staging, others) ->

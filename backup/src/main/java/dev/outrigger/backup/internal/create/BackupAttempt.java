@@ -71,6 +71,7 @@ public final class BackupAttempt {
 
     private Optional<ClearTextGuard> guard = Optional.empty();
     private Optional<Stamp> stamp = Optional.empty();
+    private RestoreFence fence = RestoreFence.NONE;
 
     public BackupAttempt(
             BackupContext context,
@@ -101,6 +102,11 @@ public final class BackupAttempt {
         stamp = Optional.of(newStamp);
     }
 
+    /** Lets restores stop the backup. Called before the attempt runs. */
+    public void fenceBy(RestoreFence newFence) {
+        fence = newFence;
+    }
+
     /** Writes the backup as {@link #run(BackupSnapshots)} does, and keeps no snapshot for another attempt. */
     public BackupOutcome run() throws IOException, BackupConflictException {
         try (BackupSnapshots own = new BackupSnapshots()) {
@@ -124,6 +130,7 @@ public final class BackupAttempt {
         snapshots = kept;
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
+            fence.beforeReading(() -> ownLock().isPresent());
             BackupLock lock = acquireLock(admit());
             existing = existing(); // Committed and unlocked between the first read and the lock.
             if (existing.isEmpty()) {
@@ -152,6 +159,7 @@ public final class BackupAttempt {
             Optional<Instant> lockedUntil = series.requirePieces(
                     tables, snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards()));
             control.throwIfStopped();
+            fence.beforeCommit();
             Manifest manifest = newManifest(tables, lock.sequence(), lockedUntil);
             Manifest decided = commit(manifest);
             BackupOutcome outcome = outcome(decided);
@@ -162,7 +170,7 @@ public final class BackupAttempt {
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
                 abort();
-            } else {
+            } else if (e.reason() == JobStoppedException.Reason.CLOSING) {
                 recordCompleted(lock);
             }
             throw e;

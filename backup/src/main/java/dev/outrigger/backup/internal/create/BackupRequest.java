@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param token by which the writer recognizes its own lock and manifest
  * @param requestedAt when the backup was requested
  * @param rule that may delete the backup; empty if only an operator may
+ * @param requester who wants the backup
  */
 public record BackupRequest(
         BackupId id,
@@ -29,7 +30,27 @@ public record BackupRequest(
         List<TableName> tables,
         String token,
         Instant requestedAt,
-        Optional<RuleName> rule) {
+        Optional<RuleName> rule,
+        Requester requester) {
+
+    /** Who wants a backup. */
+    public enum Requester {
+        OPERATOR,
+        SCHEDULE,
+        /** An earlier version has recorded the request. */
+        UNKNOWN
+    }
+
+    /** Creates the request of an operator. */
+    public BackupRequest(
+            BackupId id,
+            Location location,
+            List<TableName> tables,
+            String token,
+            Instant requestedAt,
+            Optional<RuleName> rule) {
+        this(id, location, tables, token, requestedAt, rule, Requester.OPERATOR);
+    }
 
     /** Encodes the request for the job's record. */
     public byte[] encode() {
@@ -38,6 +59,7 @@ public record BackupRequest(
                 .strings("table_names", tables.stream().map(TableName::value).toList())
                 .field("token", token)
                 .field("ordered_at", requestedAt)
+                .field("scheduled", requester == Requester.SCHEDULE)
                 .field("rule", rule.map(RuleName::value).orElse(null)));
     }
 
@@ -56,6 +78,9 @@ public record BackupRequest(
                         .toList(),
                 json.string("token"),
                 Instant.parse(json.string("ordered_at")),
-                json.optionalString("rule").map(RuleName::new));
+                json.optionalString("rule").map(RuleName::new),
+                json.optionalBoolean("scheduled")
+                        .map(scheduled -> scheduled ? Requester.SCHEDULE : Requester.OPERATOR)
+                        .orElse(Requester.UNKNOWN));
     }
 }

@@ -8,15 +8,21 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.restore.RestorePreview;
 import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Writes the JSON documents of responses about backups and restores. */
 public final class BackupJson {
@@ -65,6 +71,21 @@ public final class BackupJson {
                 JobOutcome.FAILED.label(),
                 reason.filter(text -> tables.isEmpty()),
                 json -> {});
+    }
+
+    /** Tells for which of its tables an ended backup has failed. A canceled one has failed for none. */
+    static Predicate<TableName> failedTables(Task job) {
+        Optional<JsonObject> outcome = job.result().object();
+        if (outcome.isEmpty()) {
+            return table -> job.state() == TaskState.FAILED;
+        }
+        List<JsonObject> listed = outcome.get().objects("tables");
+        Set<String> failed = listed.stream()
+                .filter(table -> table.string("status").equals(TableStatus.FAILED.label()))
+                .map(table -> table.string("name"))
+                .collect(Collectors.toSet());
+        boolean mayOmitFailures = outcome.get().has("omitted") && failed.size() == listed.size();
+        return table -> mayOmitFailures || failed.contains(table.value());
     }
 
     /** Returns the document of a backup whose job has not ended. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.BackupRequest.Requester;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -21,6 +22,7 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,7 +60,7 @@ public final class BackupService {
             }
             unused = unused(id, location, repository);
         }
-        byte[] request = request(unused, location, tables, rule);
+        byte[] request = request(unused, location, tables, rule, Requester.OPERATOR);
         if (request.length > TaskRequest.MAX_PAYLOAD_BYTES) {
             throw new RejectedRequestException(
                     Reason.MALFORMED,
@@ -66,7 +68,9 @@ public final class BackupService {
                             + " Name fewer tables, or leave out table_names to back up all.");
         }
         requireTables(tables);
-        return enqueue(request);
+        Task job = enqueue(request);
+        services.order().tryUpdate(); // Before the response, so that a later restore waits on any member.
+        return job;
     }
 
     /**
@@ -78,18 +82,31 @@ public final class BackupService {
                 .tasks(BackupTask.TYPE)
                 .map(task -> BackupRequest.decode(task.payload()))
                 .noneMatch(request -> request.id().equals(id))) {
-            enqueue(request(id, location, List.of(), rule));
+            enqueue(request(id, location, List.of(), rule, Requester.SCHEDULE));
         }
     }
 
-    private byte[] request(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule) {
+    /** Submits a scheduled backup in place of one that cannot continue. Its id differs in the random digits, and is the same in each call. */
+    void submitAgain(BackupRequest stopped) {
+        String id = stopped.id().value();
+        String stem = id.substring(0, id.lastIndexOf('-') + 1);
+        submitScheduled(
+                new BackupId(stem
+                        + String.format(Locale.ROOT, "%08x", stopped.token().hashCode())),
+                stopped.location(),
+                stopped.rule());
+    }
+
+    private byte[] request(
+            BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule, Requester requester) {
         return new BackupRequest(
                         id,
                         location,
                         tables,
                         services.backup().newToken(),
                         services.backup().clock().instant(),
-                        rule)
+                        rule,
+                        requester)
                 .encode();
     }
 

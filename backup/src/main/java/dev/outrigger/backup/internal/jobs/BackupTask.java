@@ -38,6 +38,7 @@ public final class BackupTask extends JobAttempt {
     private final MaintenanceService maintenance;
     private final Optional<ClearTextGuard> guard;
     private final Optional<String> whyLate;
+    private final BackupTurn turn;
 
     /**
      * @param guard empty if backups in clear are always allowed
@@ -58,6 +59,7 @@ public final class BackupTask extends JobAttempt {
         this.maintenance = maintenance;
         this.guard = guard;
         this.whyLate = whyLate;
+        this.turn = new BackupTurn(services, control);
         control.retryDuring(services.outages());
     }
 
@@ -118,7 +120,7 @@ public final class BackupTask extends JobAttempt {
             attempt.stampWith(services.replacement()
                     .beforeBackup(
                             repository.retrying(Retries.NONE), request.tables().isEmpty()));
-            BackupOutcome outcome = attempt.run(snapshots);
+            BackupOutcome outcome = runInTurn(attempt, snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())
                     : outcome;
@@ -135,6 +137,52 @@ public final class BackupTask extends JobAttempt {
                 snapshots.close();
             }
         }
+    }
+
+    private BackupOutcome runInTurn(BackupAttempt attempt, BackupSnapshots snapshots)
+            throws IOException, BackupConflictException, TaskFailure {
+        attempt.fenceBy(turn);
+        try {
+            return attempt.run(snapshots);
+        } catch (JobStoppedException e) {
+            if (e.reason() != JobStoppedException.Reason.RESTORING) {
+                throw e;
+            }
+            control.yieldIf(() -> false);
+            Optional<String> restore = turn.postpone();
+            if (restore.isPresent() && control.mayWait()) {
+                throw TaskFailure.waiting(
+                        "The backup waits for " + restore.get()
+                                + ". It begins by itself when the restored tables are in place.",
+                        e);
+            }
+            snapshots.close();
+            attempt.abort();
+            throw restore.isEmpty()
+                    ? overtaken()
+                    : failed(
+                            "{}",
+                            "The backup has waited longer than maxWait for " + restore.get()
+                                    + ". Request it again when the restored tables are in place.");
+        }
+    }
+
+    /** Only the schedule begins again. An operator would take the new data for that of the time of the request. */
+    private TaskFailure overtaken() {
+        String cause =
+                "The backup was discarded, since its tables may have been restored or lost after it was requested.";
+        if (request.requester() != BackupRequest.Requester.SCHEDULE
+                || services.policies().paused()) {
+            return failed("{}", cause + " To save the present data, request a new backup.");
+        }
+        new BackupService(services, writer).submitAgain(request);
+        control.save(SavedOutcome.begunAgain());
+        return TaskFailure.terminal(cause + " A new job takes its place, so there is nothing to do.");
+    }
+
+    @Override
+    protected void ended() {
+        services.order().release(control.task().id());
     }
 
     private BackupAttempt at(BackupRepository repository) throws IOException, RejectedRequestException {

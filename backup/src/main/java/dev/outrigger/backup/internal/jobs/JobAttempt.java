@@ -70,6 +70,9 @@ public abstract class JobAttempt {
                 throw TaskFailure.waiting("A restore has priority. This job begins again by itself after it.", e);
             }
             throw e;
+        } catch (TaskFailure e) {
+            isLast &= e.kind() != TaskFailure.Kind.WAITING || !control.mayWait();
+            throw e;
         } catch (RejectedRequestException e) {
             throw TaskFailure.terminal(String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -32,6 +32,7 @@ public record JobServices(
         BackupPolicies policies,
         BackupMetrics metrics,
         RestoreGate restoreGate,
+        JobOrder order,
         Replacement replacement,
         ToolRestores toolRestores,
         FilledTables filledTables,

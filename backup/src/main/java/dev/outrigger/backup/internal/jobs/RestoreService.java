@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,7 +79,8 @@ public final class RestoreService {
             try {
                 RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
                 RestorePlan plan = planner.plan(restore, stored, DryRun.METADATA);
-                List<String> warnings = planner.warnings(plan);
+                List<String> warnings = new ArrayList<>(planner.warnings(plan));
+                awaitedBackup(plan).ifPresent(warnings::add);
                 return new SubmittedRestore(coordinator.submit(plan), plan.outcome(), warnings);
             } catch (Exception e) {
                 services.protection().end(stored.location().toString(), stored.backup(), restore, List.of());
@@ -97,7 +99,9 @@ public final class RestoreService {
             RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
             RestorePlan plan = planner.plan(newId(), stored, depth);
             RestorePreview preview = planner.preview(stored, plan);
-            Optional<String> wait = coordinator.whyWait(plan);
+            Optional<String> wait = Stream.of(awaitedBackup(plan), coordinator.whyWait(plan))
+                    .flatMap(Optional::stream)
+                    .reduce(Sentences::join);
             List<String> warnings = new ArrayList<>(planner.warnings(plan));
             wait.ifPresent(warnings::add);
             Optional<Duration> estimate = wait.isPresent()
@@ -105,6 +109,18 @@ public final class RestoreService {
                     : services.metrics().at(request.location()).estimateRestore(preview.restoredBytes());
             return new CheckedRestore(preview, estimate, warnings);
         }
+    }
+
+    /** Updates the claims first, so that the restore comes after all backups that this node has now, and ignores those that have ended. */
+    private Optional<String> awaitedBackup(RestorePlan plan) throws IOException {
+        services.order().update();
+        return services.order()
+                .awaitedBy(plan)
+                .filter(claim -> services.queue()
+                        .find(claim.job())
+                        .filter(Task::cancelRequested)
+                        .isEmpty())
+                .map(claim -> RestoreTask.describeWait(claim, services.backup()));
     }
 
     private static RestoreId newId() {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.restore.RestorePlan;
@@ -70,6 +71,37 @@ public abstract class RestoreTask extends JobAttempt {
     /** Protects the backup from deletion while this attempt runs. */
     protected final void protect(RestorePlan plan) {
         services.protection().renew(plan, control.task().id(), control);
+    }
+
+    /** Postpones the job for a backup that was requested before it. If the job may not wait any more, fails its tables and returns. */
+    protected final void waitFor(Optional<BackupClaim> backup) throws IOException, TaskFailure {
+        if (backup.isEmpty()) {
+            return;
+        }
+        BackupClaim claim = backup.get();
+        if (!control.mayWait()) {
+            plans.abort(
+                    restore,
+                    "The restore has waited longer than maxWait for " + claim.describe()
+                            + ". Wait for that job or cancel it, and repeat the request.");
+            return;
+        }
+        if (claim.member().isEmpty()) { // In a cluster, the reconciler ends the pause.
+            JobWakeUp.after(
+                    services.queue(),
+                    control.task().id(),
+                    claim.job(),
+                    job -> job.state().isFinal() || job.cancelRequested());
+        }
+        String reason = describeWait(claim, services.backup());
+        throw TaskFailure.waiting(reason, new IOException(reason));
+    }
+
+    /** Says which backup a restore waits for, and how to end the wait. */
+    static String describeWait(BackupClaim claim, BackupContext node) {
+        return "The restore replaces nothing until " + claim.describe() + " has ended, which was requested before it."
+                + " To restore without that backup, send " + node.request("POST", "/jobs/" + claim.job() + "/cancel")
+                + (claim.member().isPresent() ? " to that member." : ".");
     }
 
     /** Records the outcome, and returns it. */

@@ -7,6 +7,7 @@ import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskState;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,6 +31,16 @@ public record SavedOutcome(boolean isConflict, Optional<String> document) {
     /** Returns the data of a job that has an outcome for each table. */
     public static String ended(String document) {
         return new String(JsonWriter.object(json -> json.encodedField(DOCUMENT, document.getBytes(UTF_8))), UTF_8);
+    }
+
+    /** Returns the data of a backup that has left its work to a new job. */
+    static String begunAgain() {
+        return "{\"begun_again\":true}";
+    }
+
+    /** Tells whether a new job has taken the place of a failed one, so that only the outcome of the new job counts. */
+    public static boolean hasBegunAgain(Task job) {
+        return job.state() == TaskState.FAILED && job.saved().equals(Optional.of(begunAgain()));
     }
 
     /** Removes the data of an earlier attempt. */

@@ -42,6 +42,7 @@ public final class TaskControl implements JobControl {
     private final long startedAt = System.nanoTime();
 
     private volatile Retries retries = Retries.NONE;
+    private volatile BooleanSupplier mustYield = () -> false;
     private boolean waits; // guarded by progress
 
     /** Receives the transfers of a job. Called by many threads. */
@@ -227,6 +228,14 @@ public final class TaskControl implements JobControl {
         if (request.isPresent() || !valid.getAsBoolean()) {
             throw new JobStoppedException(request.orElse(Reason.CLOSING));
         }
+        if (mustYield.getAsBoolean()) {
+            throw new JobStoppedException(Reason.RESTORING);
+        }
+    }
+
+    /** Stops the attempt for a restore as soon as a condition holds. Replaces an earlier condition. */
+    void yieldIf(BooleanSupplier condition) {
+        mustYield = condition;
     }
 
     /** Records how fast this attempt has read a backup. Called when it has succeeded. */

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.backup.internal.jobs.BackupClaim;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.TaskControl;
@@ -8,6 +9,7 @@ import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestoredTable;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
@@ -45,11 +47,21 @@ final class LocalRestoreTask extends RestoreTask {
         control.throwIfStopped();
         services.restoreGate().track(restore, job.missingTables());
         protect(plan.get());
+        waitFor(admit(plan.get()));
         List<RestoredTable> tables = job.run(control);
         if (outcome(tables) == JobOutcome.COMPLETED) {
             control.recordRate(services.metrics().at(Location.parse(plan.get().location())), true);
         }
         return end(plan.get(), tables);
+    }
+
+    private Optional<BackupClaim> admit(RestorePlan plan) throws IOException {
+        try {
+            services.order().update();
+            return services.order().admit(plan);
+        } catch (IOException e) {
+            throw StoreException.of("the plan store", e);
+        }
     }
 
     @Override

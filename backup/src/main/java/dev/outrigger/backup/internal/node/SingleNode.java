@@ -109,13 +109,16 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
         Stream<String> restores = Stream.concat(
                 unfinished.stream().map(plan -> plan.restore().value()),
                 unfinishedJobs().map(Task::payload));
+        Stream<String> backups =
+                services.order().unfinishedBackups().map(job -> job.id().value());
         services.toolRestores()
                 .learn(
                         markers,
-                        () -> restores.collect(Collectors.toSet()),
+                        () -> Stream.concat(restores, backups).collect(Collectors.toSet()),
                         services.queue().now());
         services.filledTables().noteStart(services.queue().now());
         services.replacement().restoredByTool(services.toolRestores());
+        services.order().tablesReplacedFor(job -> services.toolRestores().supersede(new RestoreId(job.value())));
     }
 
     private List<RestorePlan> readPlans() {

@@ -45,7 +45,7 @@ public record RestorePlan(
         List<PlannedTable> tables,
         Map<NodeAddress, String> obstacles) {
 
-    /** The prefix of documents in the plan store that are not plans. A cluster stores its schedule there. */
+    /** The prefix of documents in the plan store that are not plans. The schedule of a cluster and the claims of backups have it. */
     public static final String SCHEDULE_PREFIX = "clock-";
 
     /** The size limit of a stored plan. */
@@ -81,6 +81,11 @@ public record RestorePlan(
     /** Tells whether a document in the plan store is the plan of a restore. */
     public static boolean isPlan(RestoreId name) {
         return !name.value().startsWith(SCHEDULE_PREFIX);
+    }
+
+    /** Tells whether a single node runs the plan. */
+    public boolean isLocal() {
+        return coordinator.equals(SINGLE_NODE);
     }
 
     /** Returns a copy that no member runs yet. */
@@ -122,10 +127,15 @@ public record RestorePlan(
 
     /** Returns a copy in which all tables that are not settled have failed. */
     RestorePlan aborted(String reason) {
+        return aborted(any -> true, reason);
+    }
+
+    /** Returns a copy in which some tables have failed, unless they are settled. */
+    public RestorePlan aborted(Predicate<TableName> fails, String reason) {
         // Each table has the reason, and the plan store of a host may take only a MiB.
         int most = Math.max(MIN_REASON_CHARS, MAX_REASONS_CHARS / Math.max(1, tables.size()));
         String bounded = Excerpt.of(reason, most);
-        return withTables(table -> table.failed(bounded));
+        return withTables(table -> fails.test(table.target()) ? table.failed(bounded) : table);
     }
 
     /** Returns the tables that this restore will bring back under their own names. A table with the same name may exist. */

@@ -97,7 +97,9 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
 
     private static Optional<EndedBackup> ofLastRun(Task job) {
         BackupRequest request = BackupRequest.decode(job.payload());
-        if (!job.state().isFinal() || (job.state() == TaskState.CANCELED && !BackupScheduler.hasMade(request.id()))) {
+        if (!job.state().isFinal()
+                || SavedOutcome.hasBegunAgain(job)
+                || (job.state() == TaskState.CANCELED && !BackupScheduler.hasMade(request.id()))) {
             return Optional.empty();
         }
         Optional<String> tableError =

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.spi.RestoreId;
@@ -40,6 +41,10 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     private final JobServices services;
     private final Predicate<RestoreId> isRehearsal;
+    private final ClaimLeases leases;
+
+    /** The restores that have waited for a backup at the last call of {@link #admit}. */
+    private final Set<RestoreId> heldBack = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the restores of a member.
@@ -51,7 +56,9 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
             JobServices services,
             ShardPlacement placement,
             Predicate<NodeAddress> answers,
-            Predicate<RestoreId> isRehearsal) {
+            Predicate<RestoreId> isRehearsal,
+            ClaimLeases leases) {
+        this.leases = leases;
         this.services = services;
         this.planner = new ClusterPlanner(services.restore(), placement);
         this.placement = placement;
@@ -112,6 +119,24 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     @Override
     public void setMissingTables(Map<RestoreId, Set<TableName>> tables) {
         services.restoreGate().replaceAll(tables);
+    }
+
+    @Override
+    public void maintainClaims(RestorePlans.Listing found) throws IOException {
+        heldBack.retainAll(found.plans().stream().map(RestorePlan::restore).toList());
+        leases.maintain(found);
+    }
+
+    @Override
+    public boolean admit(RestorePlan plan) throws IOException {
+        if (services.order().admit(plan).isPresent()) {
+            heldBack.add(plan.restore());
+            return false;
+        }
+        if (heldBack.remove(plan.restore())) {
+            resumeJob(plan.restore());
+        }
+        return true;
     }
 
     @Override

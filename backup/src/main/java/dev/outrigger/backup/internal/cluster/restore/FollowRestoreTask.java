@@ -88,6 +88,7 @@ public final class FollowRestoreTask extends RestoreTask {
                 }
                 if (!isProtected) {
                     protect(plan.get());
+                    waitFor(services.order().awaitedBy(plan.get()));
                     isProtected = true;
                 }
                 if (isCheckDue() && staysBlocked(findObstacles(plan.get()))) {

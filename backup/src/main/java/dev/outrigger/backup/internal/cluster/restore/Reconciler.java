@@ -109,6 +109,14 @@ public final class Reconciler {
             return Retries.NONE;
         }
 
+        /** Keeps the claims of backups up to date. Called with each listing of the plans. */
+        default void maintainClaims(RestorePlans.Listing found) throws IOException {}
+
+        /** Stops the backups that a restore overtakes. Returns false while the restore must wait for a backup. */
+        default boolean admit(RestorePlan plan) throws IOException {
+            return true;
+        }
+
         /** Returns where the work of this node records that it pauses the host. */
         Pauses pauses();
 
@@ -140,6 +148,7 @@ public final class Reconciler {
             RestorePlans.Listing found = plans.list();
             failing = false;
             removeOrphans(found);
+            node.maintainClaims(found);
             for (RestorePlan plan : found.plans()) {
                 if (plan.isDraft()) {
                     continue;
@@ -189,10 +198,16 @@ public final class Reconciler {
     }
 
     private void advance(RestorePlan plan) throws IOException {
+        // Before the download, since a member of an earlier version sets a table live as soon as all have staged it.
+        boolean isAdmitted = node.admit(plan);
         for (PlannedTable table : plan.tables()) {
             Staging key = new Staging(plan.restore(), table.target());
             switch (table.state()) {
-                case STAGING, STAGED -> stage(plan, table, key);
+                case STAGING, STAGED -> {
+                    if (isAdmitted) {
+                        stage(plan, table, key);
+                    }
+                }
                 case LIVE -> {
                     if (table.hasPendingSwap(placement.self())) {
                         workers.start(key, Kind.SWAP, control -> swap(key, control));

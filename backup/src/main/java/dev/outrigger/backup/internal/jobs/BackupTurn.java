@@ -1,0 +1,99 @@
+package dev.outrigger.backup.internal.jobs;
+
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.create.RestoreFence;
+import dev.outrigger.backup.internal.jobs.BackupClaim.State;
+import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The part of one backup attempt in the {@link JobOrder}: it waits for restores, and goes on only while it has its claim. */
+final class BackupTurn implements RestoreFence {
+
+    private final JobOrder order;
+    private final BackupClaims claims;
+    private final TaskQueue queue;
+    private final TaskControl control;
+    private final TaskId job;
+
+    private Optional<RestorePlan> awaited = Optional.empty();
+
+    BackupTurn(JobServices services, TaskControl control) {
+        this.order = services.order();
+        this.claims = new BackupClaims(services.restore().plans());
+        this.queue = services.queue();
+        this.control = control;
+        this.job = control.task().id();
+        order.setPostponed(job, false);
+    }
+
+    @Override
+    public void beforeReading(EarlierWork earlier) throws IOException {
+        if (control.isCanceled()) {
+            return; // It only cleans up.
+        }
+        try {
+            order.update();
+            Optional<BackupClaim> queued = claims.read(job).filter(claim -> claim.state() == State.QUEUED);
+            if (queued.isPresent()) {
+                begin(queued.get(), earlier);
+            }
+        } catch (IOException e) {
+            throw StoreException.of("the plan store", e);
+        }
+        requireClaim();
+        control.yieldIf(() -> order.isRevoked(job));
+    }
+
+    private void begin(BackupClaim queued, EarlierWork earlier) throws IOException {
+        awaited = order.restores().stream().filter(queued::yieldsTo).findFirst();
+        if (awaited.isPresent()) {
+            throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
+        }
+        // That work is older than the claim, as after the retry of an ended job. No restore since then could know of
+        // it.
+        boolean hasGap = control.task().fencingToken() > 1 && earlier.exists();
+        claims.update(job, claim -> claim.with(hasGap ? State.REVOKED : State.BEGUN));
+    }
+
+    @Override
+    public void beforeCommit() throws IOException {
+        control.yieldIf(() -> false);
+        requireClaim();
+    }
+
+    private void requireClaim() throws IOException {
+        try {
+            List<RestorePlan> restores = order.restores();
+            Optional<BackupClaim> claim = claims.read(job).filter(found -> found.state() == State.BEGUN);
+            if (claim.isEmpty() || restores.stream().anyMatch(claim.get()::isOvertakenBy)) {
+                claims.revoke(job);
+                throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
+            }
+        } catch (IOException e) {
+            throw StoreException.of("the plan store", e);
+        }
+    }
+
+    /** Prepares the wait of an attempt that was stopped, and names the restore. Empty if the backup has lost its claim instead. */
+    Optional<String> postpone() {
+        return awaited.map(plan -> {
+            order.setPostponed(job, true);
+            Optional<TaskId> local =
+                    RestoreTask.jobs(queue, plan.restore()).stream().findFirst().map(Task::id);
+            local.ifPresent(restore ->
+                    JobWakeUp.after(queue, job, restore, other -> other.state().isFinal() && plan.isLocal()));
+            return local.map(restore -> "restore job " + restore)
+                    .orElse(
+                            plan.isLocal()
+                                    ? "a restore"
+                                    : "the restore whose job is on member "
+                                            + plan.coordinator().value());
+        });
+    }
+}

@@ -1,0 +1,242 @@
+package dev.outrigger.backup.internal.jobs;
+
+import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.create.BackupRequest.Requester;
+import dev.outrigger.backup.internal.jobs.BackupClaim.State;
+import dev.outrigger.backup.internal.restore.PlannedTable;
+import dev.outrigger.backup.internal.restore.RestorePlan;
+import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Orders the backups and restores of the same tables, so that no backup spans a restore.
+ *
+ * <p>A backup writes its {@link BackupClaim}, and then reads the plans of restores. A restore writes its plan, and then reads the claims. So
+ * at least one of them sees the other. A restore waits for a backup that an operator has requested before it, and revokes the claim of any
+ * other that has begun. None of this needs the store of the backups.
+ *
+ * <p>Safe for use by many threads. Holds no lock, since the plan store of a host may hang.
+ */
+public final class JobOrder {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final TaskQueue queue;
+    private final RestorePlans plans;
+    private final BackupClaims claims;
+    private final Optional<ShardPlacement> placement;
+
+    /** The jobs of this node whose claims are revoked, or will be when the plan store answers. */
+    private final Set<TaskId> revoked = ConcurrentHashMap.newKeySet();
+
+    /** The backups of this node that wait for a restore. */
+    private final Set<TaskId> postponed = ConcurrentHashMap.newKeySet();
+
+    /** The backups that an earlier version has begun without a claim. They continue after the upgrade. */
+    private final Set<TaskId> inherited = ConcurrentHashMap.newKeySet();
+
+    /** @param placement empty on a single node */
+    public JobOrder(TaskQueue queue, PlanStore store, Optional<ShardPlacement> placement) {
+        this.queue = queue;
+        this.plans = new RestorePlans(store);
+        this.claims = new BackupClaims(store);
+        this.placement = placement;
+        unfinishedBackups()
+                .filter(job -> job.fencingToken() > 0
+                        && BackupRequest.decode(job.payload()).requester() == Requester.UNKNOWN)
+                .forEach(job -> inherited.add(job.id()));
+    }
+
+    /** Returns the backup jobs of this node that have not ended. */
+    public Stream<Task> unfinishedBackups() {
+        return queue.tasks(BackupTask.TYPE).filter(job -> !job.state().isFinal());
+    }
+
+    /**
+     * Says that the data of all tables was replaced or lost while the node was stopped. No unfinished backup commits then. Called before the
+     * node takes requests and runs jobs.
+     *
+     * @return whether that is stored. Otherwise it holds in this process, which stores it before a backup reads a table
+     */
+    public boolean allTablesReplaced() {
+        return tablesReplacedFor(job -> true);
+    }
+
+    /** Says as {@link #allTablesReplaced} does that the tables were replaced after some of the backups were requested. */
+    public boolean tablesReplacedFor(Predicate<TaskId> isEarlier) {
+        unfinishedBackups().map(Task::id).filter(isEarlier).forEach(revoked::add);
+        return revoked.isEmpty() || tryUpdate();
+    }
+
+    /** Calls {@link #update}, and tells whether it has succeeded. */
+    public boolean tryUpdate() {
+        try {
+            update();
+            return true;
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("The claims of backups cannot be stored now; the next backup or restore tries again", e);
+            return false;
+        }
+    }
+
+    /** Makes the claims of this node agree with its jobs. */
+    public void update() throws IOException {
+        List<BackupClaim> found = claims.list();
+        Set<TaskId> claimed = found.stream().map(BackupClaim::job).collect(Collectors.toSet());
+        List<Task> unclaimed =
+                unfinishedBackups().filter(job -> !claimed.contains(job.id())).toList();
+        for (Task job : unclaimed) {
+            claim(job);
+        }
+        List<BackupClaim> own = (unclaimed.isEmpty() ? found : claims.list())
+                .stream().filter(this::isOwn).toList();
+        // After the claims, so that a backup that has just begun is not compared with the restore that it has waited
+        // for.
+        List<RestorePlan> restores = own.isEmpty() ? List.of() : restores();
+        for (BackupClaim claim : own) {
+            update(claim, restores);
+        }
+    }
+
+    private void update(BackupClaim claim, List<RestorePlan> restores) throws IOException {
+        inherited.remove(claim.job());
+        Optional<Task> job = queue.find(claim.job());
+        if (job.isEmpty() || job.get().state().isFinal()) {
+            if (job.isPresent() && !isRevoked(claim.job())) {
+                spareUnsavedTables(claim, job.get());
+            }
+            remove(claim.job());
+        } else if (claim.state() == State.REVOKED
+                || isRevoked(claim.job())
+                || restores.stream()
+                        .anyMatch(plan ->
+                                claim.isOvertakenBy(plan) || (job.get().cancelRequested() && claim.holdsBack(plan)))) {
+            revoked.add(claim.job());
+            claims.revoke(claim.job());
+        } else if (postponed.contains(claim.job()) && restores.stream().noneMatch(claim::yieldsTo)) {
+            queue.resume(claim.job());
+        }
+    }
+
+    /** Tells whether this node has the job of a claim, or has lost it. */
+    public boolean isOwn(BackupClaim claim) {
+        return claim.member().equals(placement.map(ShardPlacement::self))
+                || placement.isEmpty()
+                || queue.find(claim.job()).isPresent();
+    }
+
+    private void claim(Task job) throws IOException {
+        BackupRequest request = BackupRequest.decode(job.payload());
+        BackupClaim claim = new BackupClaim(
+                job.id(),
+                PlanStore.ABSENT,
+                placement.map(ShardPlacement::self),
+                Set.copyOf(request.tables()),
+                request.requester() != Requester.SCHEDULE,
+                Set.of(),
+                State.QUEUED);
+        if (inherited.contains(job.id())) {
+            claims.create(claim.with(State.BEGUN));
+        } else if (claims.create(claim.behind(restores()))) {
+            // A restore that has come meanwhile may have missed the claim.
+            List<RestorePlan> earlier = restores();
+            claims.update(job.id(), stored -> stored.behind(earlier));
+        }
+    }
+
+    /** Fails the tables of waiting restores that an ended backup should have saved. Comes before the removal of the claim, which releases them. */
+    private void spareUnsavedTables(BackupClaim claim, Task job) throws IOException {
+        Predicate<TableName> isUnsaved = BackupJson.failedTables(job);
+        String reason = "The table was left alone, since " + claim.describe() + " has failed to back it up."
+                + " To replace it without that backup, repeat the request.";
+        for (RestorePlan plan : restores()) {
+            if (plan.replaces() && claim.holdsBack(plan) && !job.cancelRequested()) {
+                Set<TableName> spared = claim.shared(plan)
+                        .map(PlannedTable::target)
+                        .filter(isUnsaved)
+                        .collect(Collectors.toSet());
+                plans.update(plan.restore(), current -> current.aborted(spared::contains, reason));
+            }
+        }
+    }
+
+    private void remove(TaskId job) throws IOException {
+        claims.remove(job);
+        revoked.remove(job);
+        postponed.remove(job);
+    }
+
+    /** Returns the restores that may change a table without first reading the claims again. On a single node, only a job does that. */
+    List<RestorePlan> restores() throws IOException {
+        return plans.list().plans().stream()
+                .filter(plan -> !plan.isDraft() && (placement.isPresent() || !hasEnded(plan)))
+                .toList();
+    }
+
+    private boolean hasEnded(RestorePlan plan) {
+        List<Task> jobs = RestoreTask.jobs(queue, plan.restore());
+        return !jobs.isEmpty() && jobs.stream().allMatch(job -> job.state().isFinal());
+    }
+
+    /**
+     * Revokes the claims that a restore overtakes. Called after its plan is stored, and before this node works on it.
+     *
+     * @return the backup that the restore must wait for; empty if it may go on
+     */
+    public Optional<BackupClaim> admit(RestorePlan plan) throws IOException {
+        for (BackupClaim claim : claims.list()) {
+            // The caller's plan may be older than the claim.
+            if (claim.state() != State.REVOKED
+                    && claim.isOvertakenBy(plan)
+                    && plans.read(plan.restore()).filter(claim::isOvertakenBy).isPresent()) {
+                claims.revoke(claim.job());
+            }
+        }
+        return awaitedBy(plan);
+    }
+
+    /** Returns the oldest backup that a restore waits for, or would wait for. Changes nothing. */
+    public Optional<BackupClaim> awaitedBy(RestorePlan plan) throws IOException {
+        return claims.list().stream().filter(claim -> claim.holdsBack(plan)).findFirst();
+    }
+
+    /** Tells whether this node knows that the claim of one of its jobs is revoked. Does not block. */
+    boolean isRevoked(TaskId job) {
+        return revoked.contains(job);
+    }
+
+    /** Records whether a backup waits for a restore, so that {@link #update} can end its pause. */
+    void setPostponed(TaskId job, boolean waits) {
+        if (waits) {
+            postponed.add(job);
+        } else {
+            postponed.remove(job);
+        }
+    }
+
+    /** Removes the claim of a backup whose last attempt ends. If the recorded end of the job matters, {@link #update} does that later. */
+    void release(TaskId job) {
+        try {
+            Optional<BackupClaim> claim = claims.read(job).filter(found -> found.state() != State.REVOKED);
+            if (claim.isPresent() && restores().stream().noneMatch(claim.get()::holdsBack)) {
+                remove(job);
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("The claim of job {} stays until the next backup or restore", job, e);
+        }
+    }
+}
