@@ -76,6 +76,33 @@
 
     <build>
         <plugins>
+            <!-- The simulator of operators runs both nodes and the tool, so it shares some fixtures with the tests of the library. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <compileSourceRoots>
+                                <root>${project.basedir}/src/test/java</root>
+                                <root>${project.basedir}/../src/test/java</root>
+                            </compileSourceRoots>
+                            <testIncludes>
+                                <include>**/backup/tool/**/*.java</include>
+                                <include>**/backup/ManualClock.java</include>
+                                <include>**/backup/ManualScheduler.java</include>
+                                <include>**/backup/RunningBackups.java</include>
+                                <include>**/backup/TestRequest.java</include>
+                                <include>**/backup/TestSidecar.java</include>
+                                <include>**/simulator/Choices.java</include>
+                                <include>**/simulator/HistoryReduction.java</include>
+                                <include>**/simulator/Violation.java</include>
+                            </testIncludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- The licences and notices that the libraries have in their jars, in a directory for each. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

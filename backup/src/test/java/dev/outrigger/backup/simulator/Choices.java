@@ -8,7 +8,7 @@ import java.util.Random;
  * Makes the choices that decide a history: at random, or as another history has made them. They are recorded for each step, so a history can be
  * repeated without some of its steps. Zero stands for the simplest choice. Used by one thread at a time.
  */
-final class Choices {
+public final class Choices {
 
     private final Random random;
     private final List<List<Integer>> repeated;
@@ -20,17 +20,17 @@ final class Choices {
     }
 
     /** Makes random choices. */
-    static Choices of(long seed) {
+    public static Choices of(long seed) {
         return new Choices(new Random(seed), List.of());
     }
 
     /** Makes the same choices again. Chooses zero where nothing was recorded. */
-    static Choices repeat(List<List<Integer>> steps) {
+    public static Choices repeat(List<List<Integer>> steps) {
         return new Choices(new Random(0), steps);
     }
 
     /** Returns all choices so far, for each step. */
-    List<List<Integer>> steps() {
+    public List<List<Integer>> steps() {
         return steps;
     }
 
@@ -40,7 +40,7 @@ final class Choices {
      * @param more whether a random history has another step
      * @return whether this one has
      */
-    boolean beginStep(boolean more) {
+    public boolean beginStep(boolean more) {
         boolean begun = repeated.isEmpty() ? more : steps.size() < repeated.size();
         if (begun) {
             steps.add(new ArrayList<>());
@@ -49,7 +49,7 @@ final class Choices {
     }
 
     /** Chooses a number from 0. */
-    int next(int bound) {
+    public int next(int bound) {
         List<Integer> step = steps.get(steps.size() - 1);
         int choice = repeated.isEmpty() ? random.nextInt(bound) : Math.min(bound - 1, recorded(step.size()));
         step.add(choice);
@@ -62,11 +62,11 @@ final class Choices {
     }
 
     /** Returns true once in so many times. */
-    boolean oneIn(int times) {
+    public boolean oneIn(int times) {
         return next(times) == times - 1;
     }
 
-    <T> T pick(List<T> from) {
+    public <T> T pick(List<T> from) {
         return from.get(next(from.size()));
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Reduces the choices of a history that fails to a short history that fails, too. */
-final class HistoryReduction {
+public final class HistoryReduction {
 
     private final Predicate<List<List<Integer>>> fails;
     private List<List<Integer>> steps;
@@ -20,7 +20,7 @@ final class HistoryReduction {
      *
      * @param fails repeats a history, and tells whether it fails in the same way
      */
-    static List<List<Integer>> reduce(List<List<Integer>> steps, Predicate<List<List<Integer>>> fails) {
+    public static List<List<Integer>> reduce(List<List<Integer>> steps, Predicate<List<List<Integer>>> fails) {
         HistoryReduction reduction = new HistoryReduction(steps, fails);
         boolean reduced = true;
         while (reduced) {

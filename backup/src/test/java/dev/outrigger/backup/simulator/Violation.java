@@ -1,19 +1,19 @@
 package dev.outrigger.backup.simulator;
 
 /** Thrown if a rule of {@code docs/design/backup-protocol.md} is violated. */
-final class Violation extends AssertionError {
+public final class Violation extends AssertionError {
 
     private static final long serialVersionUID = 1L;
 
     private final String kind;
 
     /** @param kind the same text for equal violations */
-    Violation(String kind, Object details) {
+    public Violation(String kind, Object details) {
         super(kind + ": " + details);
         this.kind = kind;
     }
 
-    String kind() {
+    public String kind() {
         return kind;
     }
 }

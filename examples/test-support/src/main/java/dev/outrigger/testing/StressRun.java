@@ -31,6 +31,7 @@ public final class StressRun {
     public enum Kind {
         PARSER(Duration.ofMillis(1)),
         SIMULATOR(Duration.ofMillis(200)),
+        OPERATOR(Duration.ofSeconds(5)),
         KV_NODE(Timeouts.WAIT),
         RAFT_KV(Timeouts.WAIT);
 

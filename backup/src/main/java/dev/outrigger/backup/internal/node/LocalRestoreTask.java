@@ -39,9 +39,10 @@ final class LocalRestoreTask extends RestoreTask {
         }
         if (services.toolRestores().supersede(restore)) {
             LOG.warn(
-                    "Restore {} is canceled, since the backup tool has restored this node after it was requested",
+                    "Restore {} is canceled, since the backup tool has restored this node, or its tables were deleted, after it was requested",
                     restore);
-            control.log("canceled, since the backup tool has restored this node after this job was requested");
+            control.log(
+                    "canceled, since the backup tool has restored this node, or its tables were deleted, after this job was requested");
             services.queue().cancel(control.task().id());
         }
         control.throwIfStopped();

@@ -111,11 +111,11 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
                 unfinishedJobs().map(Task::payload));
         Stream<String> backups =
                 services.order().unfinishedBackups().map(job -> job.id().value());
-        services.toolRestores()
-                .learn(
-                        markers,
-                        () -> Stream.concat(restores, backups).collect(Collectors.toSet()),
-                        services.queue().now());
+        Set<String> jobs = Stream.concat(restores, backups).collect(Collectors.toSet());
+        services.toolRestores().learn(markers, jobs, services.queue().now());
+        if (services.filledTables().wereEmptied()) {
+            services.toolRestores().supersedeAll(jobs); // What they have done so far is gone.
+        }
         services.filledTables().noteStart(services.queue().now());
         services.replacement().restoredByTool(services.toolRestores());
         services.order().tablesReplacedFor(job -> services.toolRestores().supersede(new RestoreId(job.value())));

@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -76,9 +75,9 @@ public final class ToolRestores {
     /**
      * Called once, before the node takes requests and runs jobs.
      *
-     * @param unfinished returns the ids of the node's own restores that would continue
+     * @param unfinished the ids of the node's own restores and backup jobs that would continue
      */
-    public synchronized void learn(FoundMarkers markers, Supplier<Set<String>> unfinished, Instant now) {
+    public synchronized void learn(FoundMarkers markers, Set<String> unfinished, Instant now) {
         if (markers.restores().isEmpty()) {
             return;
         }
@@ -99,13 +98,24 @@ public final class ToolRestores {
                 }
             }
             state = new ToolRestoreState(
-                    Optional.of(now), markers.restores(), unfinished.get(), encrypted, List.copyOf(unsettled));
+                    Optional.of(now), markers.restores(), unfinished, encrypted, List.copyOf(unsettled));
         }
         unsaved = Optional.of(markers);
         try {
             save();
         } catch (IOException e) {
             LOG.warn("{} The node tries again by itself.", IoCause.of(e).explain("Cannot write " + file), e);
+        }
+    }
+
+    /** Keeps unfinished restores and backup jobs from continuing, as a restore by the tool does. Called when the tables were lost. */
+    public synchronized void supersedeAll(Set<String> unfinished) {
+        state = new ToolRestoreState(
+                state.learnedAt(), state.known(), unfinished, state.encrypted(), state.unsettled());
+        try {
+            write(state);
+        } catch (IOException e) {
+            LOG.debug("{} cannot be written; the next start notices the loss again", file, e);
         }
     }
 

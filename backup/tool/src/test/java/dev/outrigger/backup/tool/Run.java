@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** What a run of the tool has printed, and how it has ended. */
-record Run(int code, String out, String err) {
+public record Run(int code, String out, String err) {
 
-    Run {
+    public Run {
         out = out.replace(System.lineSeparator(), "\n");
         err = err.replace(System.lineSeparator(), "\n");
     }
@@ -27,7 +27,7 @@ record Run(int code, String out, String err) {
     static final Outages NO_RETRIES = new Outages(System::nanoTime, Duration.ZERO);
 
     /** Runs the tool in this process. The directory is the working directory and the home. */
-    static Run in(Path directory, String... arguments) {
+    public static Run in(Path directory, String... arguments) {
         return in(directory, Map.of("HOME", directory.toString()), false, arguments);
     }
 
@@ -119,7 +119,7 @@ record Run(int code, String out, String err) {
     }
 
     /** Fails if the output has anything but one object. */
-    JsonObject json() {
+    public JsonObject json() {
         JsonObject json = JsonReader.object(out.getBytes(UTF_8), Integer.MAX_VALUE);
         assertThat(json.longValue("exit_code")).isEqualTo(code);
         return json;

@@ -1,0 +1,78 @@
+package dev.outrigger.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.health.HealthCheck;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.HealthStatus;
+import dev.outrigger.http.AsyncResponse;
+import dev.outrigger.http.CompleteResponse;
+import dev.outrigger.http.Method;
+import dev.outrigger.http.Response;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.task.Task;
+import dev.outrigger.testing.Timeouts;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** The backups of a node in a sidecar without a transport, with a clock that the test advances. */
+public final class RunningBackups {
+
+    private final TestSidecar sidecar = new TestSidecar();
+    private final Backups backups;
+
+    public RunningBackups(BackupsBuilder builder, ManualClock clock) throws IOException {
+        backups = builder.clock(clock).nanoTime(clock).open();
+        backups.install(sidecar);
+        sidecar.start();
+    }
+
+    /** Sends a request to the admin API, and returns the id of the job that it has started, if any. */
+    public Optional<String> send(Method method, String path, String body) {
+        Response response = sidecar.send(TestRequest.of(method, "/api/v1" + path, body));
+        while (response instanceof AsyncResponse later) {
+            response = later.stage()
+                    .toCompletableFuture()
+                    .orTimeout(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        }
+        CompleteResponse complete = (CompleteResponse) response;
+        assertThat(complete.status()).as(new String(complete.body(), UTF_8)).isLessThan(500);
+        return complete.body().length == 0
+                ? Optional.empty()
+                : JsonReader.object(complete.body()).optionalString("job_id");
+    }
+
+    /** Runs all checks, and returns the messages of those that fail, by name. */
+    public Map<String, String> failingChecks() throws Exception {
+        Map<String, String> failing = new TreeMap<>();
+        for (Map.Entry<String, HealthCheck> check : sidecar.checks.entrySet()) {
+            HealthResult result = check.getValue().check();
+            if (result.status() != HealthStatus.HEALTHY) {
+                failing.put(check.getKey(), result.message().orElse(""));
+            }
+        }
+        return failing;
+    }
+
+    public boolean waitsForRestore() {
+        return sidecar.gates.stream().anyMatch(gate -> gate.name().equals("backup-wait-for-restore") && !gate.isOpen());
+    }
+
+    public List<Task> jobs() {
+        return List.copyOf(backups.jobs());
+    }
+
+    public Backups backups() {
+        return backups;
+    }
+
+    public void close() throws Exception {
+        sidecar.close();
+    }
+}

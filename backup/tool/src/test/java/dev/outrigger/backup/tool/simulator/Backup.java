@@ -1,0 +1,62 @@
+package dev.outrigger.backup.tool.simulator;
+
+import dev.outrigger.json.JsonObject;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** A backup that the history has seen at a location. */
+final class Backup {
+
+    final String id;
+    final Site site;
+    final boolean onVolume;
+    final String writer;
+    final long sequence;
+    final boolean hasRule;
+    final Instant time;
+    final Map<String, Table> tables;
+
+    boolean exists = true;
+    boolean hasStamp = true;
+
+    /** Whether its node has shown no notice at any time while it was made. */
+    boolean withoutNotice;
+
+    /** The backups at its location that its node's data cannot have made or adopted, until somebody dismisses a notice. */
+    final Set<Backup> rivals = new HashSet<>();
+
+    Backup(Site site, JsonObject manifest, Map<String, Table> tables) {
+        this.id = manifest.string("backup_id");
+        this.site = site;
+        this.onVolume = site.isMounted;
+        this.writer = manifest.string("writer");
+        this.sequence = manifest.longValue("sequence");
+        this.hasRule = manifest.optionalString("rule").isPresent();
+        this.time = Instant.parse(manifest.string("timestamp"));
+        this.tables = tables;
+    }
+
+    /** Returns the process that has read its last table. */
+    int process() {
+        return tables.values().stream().mapToInt(Table::process).max().orElseThrow();
+    }
+
+    boolean isVisible() {
+        return exists && site.isMounted == onVolume;
+    }
+
+    boolean isBeside(Backup other) {
+        return site.equals(other.site) && onVolume == other.onVolume && writer.equals(other.writer);
+    }
+
+    @Override
+    public String toString() {
+        return site
+                + (onVolume ? "/" : "/bare/")
+                + (writer.equals(World.WRITER) ? "" : writer + "/")
+                + sequence
+                + tables.keySet();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.outrigger.backup.tool.simulator;
+
+import dev.outrigger.backup.Backups;
+import dev.outrigger.backup.BackupsBuilder;
+import dev.outrigger.backup.ManualClock;
+import dev.outrigger.backup.RunningBackups;
+import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskOptions;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** One process of a host with {@link DirectoryTables}. Like a real engine, it creates its missing tables when it starts. */
+final class Node {
+
+    private static final String WAKE_UP = "wake-up";
+
+    final int process;
+    final String writer;
+    final Volume volume;
+    final Stall stall = new Stall();
+    final RunningBackups running;
+    final Instant startedAt;
+
+    /** What the checks said when the node last came to rest. */
+    Map<String, String> failing = Map.of();
+
+    /** Whether the notice may have shown since the node last had no unfinished backup. */
+    boolean mayHaveShownNotice;
+
+    /** Whether a backup may have begun in an earlier step. */
+    boolean wasBackingUp;
+
+    /** When the node was last seen waiting for a restore, which pauses its schedule. */
+    Instant pausedAt = Instant.EPOCH;
+
+    private final DirectoryTables tables;
+    private final ManualClock clock;
+
+    Node(World world, int process, String writer, Volume volume) throws IOException {
+        this.process = process;
+        this.writer = writer;
+        this.volume = volume;
+        this.clock = world.clock;
+        this.startedAt = clock.instant();
+        tables = DirectoryTables.builder(volume.data(), table -> {}, table -> open(table.value()))
+                .open();
+        for (String table : volume.tables) {
+            open(table);
+        }
+        BackupsBuilder builder = Backups.builder(writer, "store", "1.0", tables, tables, volume.state())
+                .throttle(stall)
+                .task(WAKE_UP, TaskOptions.defaults(), task -> TaskResult.none());
+        world.sites.forEach(site -> builder.root(site.url()).policy(world.policy(site)));
+        running = new RunningBackups(world.waitsForRestore ? builder.waitForRestore() : builder, clock);
+    }
+
+    private void open(String table) throws IOException {
+        Path directory = volume.data().resolve(table);
+        Path marker = directory.resolve(ToolRestore.FILE);
+        Table found = Files.exists(directory) ? Table.read(directory) : new Table(0, "created by " + process, "");
+        Table opened = new Table(
+                process,
+                Files.exists(marker) ? ToolRestore.restoreIn(Files.readString(marker)) : found.side(),
+                found.rows());
+        if (!opened.equals(found)) {
+            opened.write(directory);
+        }
+    }
+
+    /** Makes the queue look at the clock. */
+    void wakeUp() {
+        running.backups().enqueue(TaskRequest.of(WAKE_UP, ""));
+    }
+
+    /** Tells whether no job can go on without a step of the history. */
+    boolean isAtRest(List<Task> jobs) {
+        long runningBackups = jobs.stream()
+                .filter(job -> isBackup(job) && job.state() == TaskState.RUNNING)
+                .count();
+        boolean isStalled = stall.isActive() && runningBackups == 1;
+        return jobs.stream()
+                .allMatch(job -> job.state().isFinal()
+                        || (isStalled && isBackup(job) && !job.cancelRequested())
+                        || (job.state() == TaskState.PENDING
+                                && job.due().isAfter(clock.instant())
+                                && (isStalled || job.type().equals("schedule"))));
+    }
+
+    private static boolean isBackup(Task job) {
+        return job.type().equals("backup");
+    }
+
+    List<Task> unfinishedBackups() {
+        return running.jobs().stream()
+                .filter(job -> isBackup(job) && !job.state().isFinal())
+                .sorted(Comparator.comparing(Task::id))
+                .toList();
+    }
+
+    boolean showsNotice() {
+        return failing.containsKey("backup-replacement");
+    }
+
+    boolean hasExpired(Backup backup) {
+        return running.jobs().stream()
+                .filter(job -> job.type().equals("gc"))
+                .flatMap(job -> job.result().object().stream())
+                .flatMap(result -> result.optionalObjects("expired").orElse(List.of()).stream())
+                .anyMatch(expired -> expired.string("backup_id").equals(backup.id));
+    }
+
+    void close() throws Exception {
+        running.close();
+        tables.close();
+    }
+
+    @Override
+    public String toString() {
+        return "process " + process;
+    }
+}

@@ -1,0 +1,263 @@
+package dev.outrigger.backup.tool.simulator;
+
+import dev.outrigger.backup.simulator.Violation;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks the rules of {@code docs/design/backup-protocol.md} after each step. Reads neither a stamp nor a state directory. */
+record Rules(World world) {
+
+    /** Longer than the pause between two searches of a node. */
+    private static final Duration SEARCH = Duration.ofMinutes(11);
+
+    /** A day until the next planned time, and a day of grace. */
+    private static final Duration OVERDUE = Duration.ofDays(2).plusHours(1);
+
+    /** Lets the nodes finish the step and look around, and checks what they have done and what they show. */
+    void check() throws Exception {
+        observe();
+        do {
+            world.clock.advance(SEARCH);
+        } while (observe());
+        for (Node node : world.nodes) {
+            if (node.writer.equals(World.WRITER)) {
+                checkNotice(node);
+                checkWait(node);
+                checkOverdue(node);
+            }
+            if (!world.hadAccident) {
+                require(node.failing.isEmpty(), "a check fails without an accident", node.failing);
+            }
+        }
+        if (!world.hadAccident) {
+            world.sites.forEach(this::checkNothingIsHoarded);
+        }
+    }
+
+    /** Returns whether a backup has appeared or disappeared. */
+    private boolean observe() throws Exception {
+        List<Backup> before = world.ofWriter();
+        world.comeToRest();
+        for (Node node : world.nodes) {
+            node.stall.disarm();
+            node.mayHaveShownNotice |= !node.volume.owned.containsAll(before) || node.showsNotice();
+            noteRestores(node);
+            node.volume.moments.add(sides(node.volume.read()));
+        }
+        List<Backup> changed = world.changedBackups();
+        List<Backup> made = changed.stream().filter(backup -> backup.exists).toList();
+        made.forEach(backup -> Stream.of(maker(backup).volume)
+                .flatMap(volume -> Stream.of(volume.owned, volume.mayOwn, volume.madeSinceAdoption))
+                .forEach(known -> known.add(backup)));
+        world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
+        made.forEach(this::checkMade);
+        changed.stream().filter(backup -> !backup.exists).forEach(backup -> checkDeleted(backup, before));
+        for (Node node : world.nodes) {
+            node.wasBackingUp = !node.unfinishedBackups().isEmpty();
+            node.mayHaveShownNotice = node.showsNotice() || (node.mayHaveShownNotice && node.wasBackingUp);
+        }
+        return !changed.isEmpty();
+    }
+
+    private void noteRestores(Node node) throws IOException {
+        for (Task job : node.running.jobs()) {
+            Backup backup =
+                    job.state().isFinal() ? node.volume.restores.remove(job.id().value()) : null;
+            if (backup != null && job.state() == TaskState.COMPLETED) {
+                Set<String> tables = job.result().object().orElseThrow().objects("tables").stream()
+                        .filter(table -> table.string("status").equals("completed"))
+                        .map(table -> table.string("name"))
+                        .collect(Collectors.toSet());
+                world.log("  " + node + " has restored " + tables + " from " + backup);
+                restored(node.volume, backup, tables);
+            }
+        }
+    }
+
+    void restored(Volume volume, Backup backup, Set<String> tables) throws IOException {
+        for (String table : tables) {
+            require(
+                    Table.read(volume.data().resolve(table))
+                            .rows()
+                            .equals(backup.tables.get(table).rows()),
+                    "a restored table lacks the rows of its backup",
+                    table);
+        }
+        new Adoptions(world).restored(volume, backup, tables);
+    }
+
+    private Node maker(Backup backup) {
+        return world.nodes.stream()
+                .filter(node -> node.process == backup.process())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no running process has made " + backup));
+    }
+
+    private void checkMade(Backup backup) {
+        Node node = maker(backup);
+        world.log("  " + node + " has made " + backup);
+        backup.withoutNotice = !node.mayHaveShownNotice && node.volume.owned.containsAll(world.ofWriter());
+        if (!node.wasBackingUp) {
+            world.ofWriter().stream()
+                    .filter(other -> other.isBeside(backup)
+                            && other.sequence <= backup.sequence
+                            && !node.volume.mayOwn.contains(other))
+                    .forEach(backup.rivals::add);
+        }
+        Map<String, String> sides = sides(backup.tables);
+        require(
+                node.volume.moments.stream()
+                        .anyMatch(moment -> moment.entrySet().containsAll(sides.entrySet())),
+                "a backup has data from both sides of a restore",
+                backup.tables);
+        node.volume.promised.getOrDefault(backup.id, Map.of()).forEach((name, table) -> {
+            Table saved = backup.tables.getOrDefault(name, table);
+            require(
+                    saved.side().equals(table.side()) && saved.rows().startsWith(table.rows()),
+                    "a backup lacks what was acknowledged before its request",
+                    table + " became " + saved);
+        });
+    }
+
+    private static Map<String, String> sides(Map<String, Table> tables) {
+        return tables.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, table -> table.getValue().side()));
+    }
+
+    private void checkDeleted(Backup backup, List<Backup> before) {
+        List<Node> deleters =
+                world.nodes.stream().filter(node -> node.hasExpired(backup)).toList();
+        world.log("  " + deleters + " has deleted " + backup);
+        require(!deleters.isEmpty(), "a backup is gone, and no rule has deleted it", backup);
+        for (Node node : deleters) {
+            Volume volume = node.volume;
+            require(volume.mayOwn.contains(backup), "retention has deleted a backup of other data", backup);
+            boolean hadNotice = before.stream()
+                    .anyMatch(other -> other.exists && other.isBeside(backup) && !volume.mayOwn.contains(other));
+            require(
+                    !hadNotice || (volume.madeSinceAdoption.contains(backup) && !backup.withoutNotice),
+                    "retention has deleted a backup from before the notice",
+                    backup);
+            long newer = world.backups.stream()
+                    .filter(other -> !other.equals(backup)
+                            && other.isBeside(backup)
+                            && other.sequence >= backup.sequence
+                            && volume.mayOwn.contains(other))
+                    .filter(other -> !volume.dismissed.contains(other)
+                            || volume.dismissed.contains(backup)
+                            || !volume.owned.contains(backup))
+                    .count();
+            require(
+                    newer >= (world.keepsDaily ? 1 : world.keep),
+                    "backups of other data have displaced a backup",
+                    backup);
+        }
+    }
+
+    private void checkNotice(Node node) {
+        List<Backup> foreign = world.ofWriter().stream()
+                .filter(backup -> backup.isVisible() && !node.volume.mayOwn.contains(backup))
+                .toList();
+        require(
+                foreign.isEmpty() || node.showsNotice(),
+                "backups of other data raise no notice",
+                node + ": " + foreign);
+        // Nobody can see that a backup on a missing volume was deleted.
+        boolean ownsAll = world.backups.stream()
+                .filter(backup -> backup.writer.equals(World.WRITER)
+                        && (backup.exists || backup.onVolume != backup.site.isMounted))
+                .allMatch(node.volume.owned::contains);
+        require(!ownsAll || !node.showsNotice(), "the notice has no cause", node + ": " + node.failing);
+    }
+
+    private void checkWait(Node node) {
+        Volume volume = node.volume;
+        if (node.running.waitsForRestore()) {
+            node.pausedAt = world.clock.instant();
+            require(!volume.older.isEmpty(), "a node waits although it has its data", node);
+            require(node.showsNotice(), "a node waits without a notice", node);
+        } else if (world.waitsForRestore && volume.needsRestore) {
+            require(volume.older.stream().noneMatch(Backup::isVisible), "a node is ready without its data", node);
+        }
+    }
+
+    private void checkOverdue(Node node) {
+        for (Task job : node.unfinishedBackups()) {
+            Instant since = Collections.max(List.of(job.createdAt(), node.startedAt, node.pausedAt));
+            require(
+                    node.running.waitsForRestore()
+                            || since.plus(OVERDUE).isAfter(world.clock.instant())
+                            || node.failing.containsKey("backup-latest"),
+                    "backups stand still, and their check passes",
+                    node);
+        }
+    }
+
+    private void checkNothingIsHoarded(Site site) {
+        List<Backup> whole = world.ofWriter().stream()
+                .filter(backup -> backup.site.equals(site) && backup.hasRule && backup.tables.size() > 1)
+                .toList();
+        // The store dates a new backup by the real clock. The calendar may also keep the oldest backup.
+        int allowed = world.keep + (world.keepsDaily ? 2 : 0);
+        require(whole.size() <= allowed, "retention keeps too much without an accident", whole);
+    }
+
+    /** Checks that each node has made its scheduled backups since a moment. */
+    void checkNight(List<Node> able, Instant since) {
+        for (Node node : able) {
+            for (Site site : world.sites) {
+                require(
+                        node.stall.isActive()
+                                || world.backups.stream()
+                                        .anyMatch(backup -> backup.site.equals(site)
+                                                && backup.process() == node.process
+                                                && backup.time.isAfter(since)),
+                        "a node has not made its nightly backup",
+                        node + " at " + site + ": " + node.failing);
+            }
+        }
+    }
+
+    /** Checks what the tool has said when it was asked for the newest backup of the writer. */
+    void checkChoice(Site site, Optional<Backup> chosen, JsonObject answer) {
+        chosen.ifPresent(backup -> require(
+                backup.rivals.stream().noneMatch(rival -> rival.exists),
+                "the tool has chosen between different data",
+                backup + " beside " + backup.rivals));
+        for (JsonObject candidate : answer.optionalObjects("candidates").orElse(List.of())) {
+            Backup backup = world.find(site, candidate.string("backup_id"));
+            require(
+                    !backup.withoutNotice
+                            || !backup.hasStamp
+                            || !candidate.optionalString("doubt").equals(Optional.of("may be empty")),
+                    "the tool doubts a backup that was begun without a notice",
+                    backup);
+        }
+        Optional<Backup> newest = world.ofWriter().stream()
+                .filter(backup -> backup.site.equals(site))
+                .max(Comparator.comparingLong(backup -> backup.sequence));
+        if (!world.hadAccident
+                && newest.filter(backup -> backup.tables.size() > 1).isPresent()) {
+            require(chosen.equals(newest), "the tool refuses the newest backup without an accident", newest);
+        }
+    }
+
+    private static void require(boolean holds, String otherwise, Object details) {
+        if (!holds) {
+            throw new Violation(otherwise, details);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.outrigger.backup.tool.simulator;
+
+import dev.outrigger.file.internal.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The disk of a node, with its tables and its state directory, and what the history knows about the data on it. */
+final class Volume {
+
+    final Path directory;
+
+    /** The tables that the host creates if they are missing. */
+    final Set<String> tables = new TreeSet<>(List.of("a", "b", "c"));
+
+    /** The backups that the data has made, or has certainly adopted. */
+    final Set<Backup> owned = new HashSet<>();
+
+    /** These, and the backups that the rules allow it to adopt. */
+    final Set<Backup> mayOwn = new HashSet<>();
+
+    final Set<Backup> dismissed = new HashSet<>();
+    final Set<Backup> madeSinceAdoption = new HashSet<>();
+
+    /** The backups that existed when the data was new, until the wait must have ended. */
+    final Set<Backup> older = new HashSet<>();
+
+    /** The backup from which each table was restored since the data was new. */
+    final Map<String, Backup> sources = new HashMap<>();
+
+    /** The unfinished restores, by job. */
+    final Map<String, Backup> restores = new HashMap<>();
+
+    /** What the tables had when each backup was requested, by its id. */
+    final Map<String, Map<String, Table>> promised = new HashMap<>();
+
+    /** The sides that the tables have had together. */
+    final Set<Map<String, String>> moments = new HashSet<>();
+
+    /** Whether the data is new, and nothing has happened that may end a wait. */
+    boolean needsRestore = true;
+
+    /** How many backups the history had seen at the last restore. */
+    int backupsAtRestore;
+
+    Volume(Path directory) {
+        this.directory = directory;
+    }
+
+    Path data() {
+        return directory.resolve("data");
+    }
+
+    Path state() {
+        return directory.resolve("state");
+    }
+
+    Map<String, Table> read() throws IOException {
+        Map<String, Table> content = new TreeMap<>();
+        for (String table : tables) {
+            content.put(table, Table.read(data().resolve(table)));
+        }
+        return content;
+    }
+
+    /** Notes that the data or the state directory is gone. */
+    void becomeNew(Collection<Backup> existing) {
+        Stream.of(owned, mayOwn, dismissed, madeSinceAdoption, older).forEach(Set::clear);
+        Stream.of(sources, restores, promised).forEach(Map::clear);
+        older.addAll(existing);
+        needsRestore = true;
+    }
+
+    /** Takes a snapshot, which is what a crash at this moment would leave. */
+    Volume copyTo(Path target) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, target.resolve(directory.relativize(file)));
+            }
+        } catch (NoSuchFileException | UncheckedIOException e) { // A stalled job has just recorded its progress.
+            FileTree.delete(target);
+            return copyTo(target);
+        }
+        Volume copy = new Volume(target);
+        copy.tables.retainAll(tables);
+        copy.owned.addAll(owned);
+        copy.mayOwn.addAll(mayOwn);
+        copy.dismissed.addAll(dismissed);
+        copy.madeSinceAdoption.addAll(madeSinceAdoption);
+        copy.older.addAll(older);
+        copy.sources.putAll(sources);
+        copy.restores.putAll(restores);
+        copy.promised.putAll(promised);
+        copy.moments.addAll(moments);
+        copy.needsRestore = needsRestore;
+        copy.backupsAtRestore = backupsAtRestore;
+        return copy;
+    }
+}

@@ -1,0 +1,215 @@
+package dev.outrigger.backup.tool.simulator;
+
+import dev.outrigger.backup.ManualClock;
+import dev.outrigger.backup.simulator.Choices;
+import dev.outrigger.backup.simulator.Violation;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.tool.Run;
+import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.task.Task;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** The nodes, locations and backups of one history. */
+final class World {
+
+    static final String WRITER = "node-1";
+
+    /** The threads that a check starts, and that end by themselves. */
+    private static final Pattern BACKGROUND = Pattern.compile("outrigger-backup-(search|upkeep|location).*");
+
+    final ManualClock clock = new ManualClock();
+    final List<Site> sites = new ArrayList<>();
+    final List<Node> nodes = new ArrayList<>();
+    final List<Backup> backups = new ArrayList<>();
+    final List<String> history = new ArrayList<>();
+    final boolean waitsForRestore;
+    final boolean keepsDaily;
+    final int keep;
+
+    boolean hadAccident;
+
+    private final Path home;
+    private final boolean isIncremental;
+    private int names;
+
+    World(Path home, Choices choices) throws IOException {
+        this.home = home;
+        waitsForRestore = choices.oneIn(2);
+        keepsDaily = choices.oneIn(3);
+        keep = 1 + choices.next(2);
+        isIncremental = choices.oneIn(4);
+        for (String name : choices.oneIn(3) ? List.of("near", "far") : List.of("near")) {
+            sites.add(new Site(home.resolve(name)));
+        }
+        log("at " + sites + (keepsDaily ? ", keep daily " : ", keep last ") + keep
+                + (isIncremental ? ", incremental" : "") + (waitsForRestore ? ", wait" : ""));
+    }
+
+    BackupPolicy policy(Site site) {
+        BackupPolicy nightly = BackupPolicy.at(site.url()).backupAt("02:00", Duration.ZERO);
+        BackupPolicy kept = keepsDaily ? nightly.keepDaily(keep) : nightly.keepLast(keep);
+        return isIncremental ? kept.incremental(3) : kept;
+    }
+
+    void log(String event) {
+        history.add(event);
+    }
+
+    int nextNumber() {
+        return ++names;
+    }
+
+    Path newPath() {
+        return home.resolve("directory-" + nextNumber());
+    }
+
+    Volume newVolume() {
+        Volume volume = new Volume(newPath());
+        volume.becomeNew(ofWriter());
+        return volume;
+    }
+
+    /** Returns the existing backups of the writer that the history is about, also those on a volume that is not mounted. */
+    List<Backup> ofWriter() {
+        return backups.stream()
+                .filter(backup -> backup.exists && backup.writer.equals(WRITER))
+                .toList();
+    }
+
+    List<Backup> visible() {
+        return backups.stream().filter(Backup::isVisible).toList();
+    }
+
+    Backup find(Site site, String id) {
+        return visible().stream()
+                .filter(backup -> backup.site.equals(site) && backup.id.equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    Node start(String writer, Volume volume) throws IOException {
+        clock.advance(Duration.ofSeconds(1));
+        Node node = new Node(this, nextNumber(), writer, volume);
+        nodes.add(node);
+        log("  starts as " + node);
+        return node;
+    }
+
+    void stop(Node node) throws Exception {
+        nodes.remove(node);
+        node.close();
+    }
+
+    Run tool(String... arguments) {
+        return Run.in(home, arguments);
+    }
+
+    /** Runs the checks of the nodes, as their health monitors do, and waits until nothing runs any more. */
+    void comeToRest() throws Exception {
+        for (Node node : nodes) {
+            node.wakeUp();
+            for (int round = 0; round < 2; round++) {
+                awaitRest(node);
+                node.failing = node.running.failingChecks();
+            }
+            awaitRest(node);
+        }
+    }
+
+    private void awaitRest(Node node) {
+        long asked = node.stall.asked();
+        BooleanSupplier isAtRest = () -> {
+            List<Task> jobs = node.running.jobs();
+            return (!node.stall.isActive() || node.stall.asked() > asked + 1)
+                    && node.isAtRest(jobs)
+                    && !hasBackgroundThread()
+                    && jobs.equals(node.running.jobs());
+        };
+        try {
+            if (!isAtRest.getAsBoolean()) {
+                Awaitility.await()
+                        .pollInSameThread()
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(isAtRest::getAsBoolean);
+            }
+        } catch (ConditionTimeoutException e) {
+            throw new IllegalStateException(
+                    node + " is stuck: "
+                            + node.running.jobs().stream()
+                                    .filter(job -> !job.state().isFinal())
+                                    .map(job -> job.type() + " " + job.state() + " "
+                                            + job.lastError().orElse(""))
+                                    .toList(),
+                    e);
+        }
+    }
+
+    private static boolean hasBackgroundThread() {
+        Thread[] threads = new Thread[2 * Thread.activeCount()];
+        return Arrays.stream(threads, 0, Thread.enumerate(threads))
+                .anyMatch(thread -> BACKGROUND.matcher(thread.getName()).matches());
+    }
+
+    /** Reads the locations, and returns the backups that have appeared or disappeared. */
+    List<Backup> changedBackups() throws IOException {
+        List<Backup> changed = new ArrayList<>();
+        for (Site site : sites) {
+            Map<String, JsonObject> found = site.backups();
+            for (Backup known : visible()) {
+                if (known.site.equals(site) && found.remove(known.id) == null) {
+                    known.exists = false;
+                    changed.add(known);
+                }
+            }
+            for (JsonObject manifest : found.values().stream()
+                    .sorted(Comparator.comparingLong(each -> each.longValue("sequence")))
+                    .toList()) {
+                Backup backup = new Backup(site, manifest, extract(site, manifest.string("backup_id")));
+                Files.setLastModifiedTime(
+                        site.manifest(backup.id), FileTime.from(backup.time)); // The clock of the store.
+                backups.add(backup);
+                changed.add(backup);
+            }
+        }
+        return changed;
+    }
+
+    private Map<String, Table> extract(Site site, String id) throws IOException {
+        Path target = newPath();
+        Run run = tool("extract", site.url(), id, "--to", target.toString());
+        if (run.code() != 0) {
+            throw new Violation("a completed backup cannot be read", run.err());
+        }
+        Map<String, Table> tables = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(target)) {
+            for (Path file : files.filter(each -> each.endsWith(Table.FILE)).toList()) {
+                tables.put(target.relativize(file).getName(0).toString(), Table.read(file.getParent()));
+            }
+        }
+        FileTree.delete(target);
+        return tables;
+    }
+
+    void close() throws Exception {
+        for (Node node : nodes) {
+            node.close();
+        }
+        FileTree.delete(home);
+    }
+}
