@@ -266,7 +266,11 @@ public final class Backups implements Extension, AutoCloseable {
         return clearAllowed && refusal.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClearTextGuard(
-                        new NodePredecessors(search, queue, services.toolRestores()),
+                        new NodePredecessors(
+                                search,
+                                queue,
+                                services.toolRestores(),
+                                services.backup().ownership()),
                         services.repositories(),
                         refusal));
     }

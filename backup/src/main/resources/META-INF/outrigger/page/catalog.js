@@ -48,7 +48,7 @@ import { ago, bytes, count, dateTime } from './text.js';
  * @property {string[]} [locations_below] those that have backups, if the list is empty
  * @property {boolean} [locations_below_complete]
  * @property {string} writer that of this node
- * @property {{ message: string, since: string, backups: Suggestion[], unreadable: number }} [replacement]
+ * @property {{ message: string, since: string, backups: Suggestion[], unreadable: number, new_data?: boolean }} [replacement]
  * @property {string | null} next_backup_at
  * @property {string} [next_backup_local]
  * @property {boolean} [paused]
@@ -112,7 +112,7 @@ export const isSuggested = (backup, catalog) => Boolean(catalog?.replacement?.ba
  */
 export const isAfterLoss = (backup, catalog) =>
     Boolean(catalog?.replacement && backup.timestamp && Date.parse(backup.timestamp) >= Date.parse(catalog.replacement.since))
-    && !isSuggested(backup, catalog);
+    && catalog?.replacement?.new_data !== false && !isSuggested(backup, catalog);
 
 /**
  * Tells whether this node has made a backup before its last restore. The replacement notice ends with a restore, but the backups of a new node are still empty.

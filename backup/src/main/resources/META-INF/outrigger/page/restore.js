@@ -39,7 +39,7 @@ export function restore(backup, state) {
 function caution(backup, { backups: catalog }) {
     const named = catalog?.replacement?.backups[0];
     const texts = [
-        isAfterLoss(backup, catalog) && 'This backup was made after this node started with a new disk or state directory. It does not bring back data that was lost before then.',
+        isAfterLoss(backup, catalog) && 'This backup was made after this node started with a new disk or an empty directory. It does not bring back data that was lost before then.',
         named && !isSuggested(backup, catalog) && `You probably want ${named.backup_id} instead.`,
         catalog && !named && backup.writer != null && !isOwn(backup, catalog) && 'This backup was made by another node or cluster.',
         backup.status === 'partial' && 'Some tables are missing from this backup.',

@@ -32,8 +32,10 @@ export function replacementNotice(state) {
     const replacement = state.backups?.replacement;
     const named = state.backups?.backups.filter(backup => replacement?.backups.some(each => isSame(each, backup))) ?? [];
     return replacement && h('section', { id: 'replacement', class: 'callout advice', 'aria-labelledby': 'replacement-title' },
-        h('h2', { id: 'replacement-title' }, 'Older backups found'),
-        h('p', {}, `This node started with a new disk or state directory ${ago(replacement.since)}.`,
+        h('h2', { id: 'replacement-title' }, replacement.new_data === false ? 'Backups of other data found' : 'Older backups found'),
+        h('p', {}, replacement.new_data === false
+            ? 'A copy of this node makes backups under its name, or this node runs on other data than before. Stop such a copy, or give it another name.'
+            : `This node started with a new disk or an empty directory ${ago(replacement.since)}.`,
             replacement.backups.length > 0 && ' If data is missing, restore from:'),
         h('ul', {}, replacement.backups.map(backup => suggestion(backup, state.backups))),
         replacement.unreadable > 0 && h('p', {}, `The node cannot read ${count(replacement.unreadable, 'backup')}. Check that it has the right signing key.`),
@@ -54,8 +56,8 @@ const suggestion = (backup, catalog) =>
 const dismiss = () => confirm({
     title: 'Dismiss the replacement notice?',
     plan: async () => ({
-        effects: 'Do this only if this node needs none of the data in the older backups. Nothing is restored, and the notice does not come back. '
-            + 'The last good backups from this node’s earlier disk are protected now. Once you dismiss the notice, the retention rule may delete them, '
+        effects: 'Do this only if this node needs none of the data in the backups that it has found. Nothing is restored. '
+            + 'These backups are protected now. Once you dismiss the notice, the retention rule may delete them, '
             + 'even if all newer backups are empty. Backups that were made under another node’s name are not affected.',
         act: async () => {
             await send('DELETE', `${ADMIN}replacement`);
@@ -112,7 +114,8 @@ function lastGood(catalog) {
     const { backups, latest_failure: failure, latest_failure_at: at } = catalog;
     const attempt = failure ? `The latest backup (${ago(at)}) ${failure}` : '';
     if (catalog.replacement) {
-        return ['Uncertain', `Backups of this node’s new disk may be empty. ${attempt}`, ALL];
+        const doubt = catalog.replacement.new_data === false ? 'Some backups under this node’s name have other data.' : 'Backups of this node’s new disk may be empty.';
+        return ['Uncertain', `${doubt} ${attempt}`, ALL];
     }
     const good = backups.filter(backup => backup.status === 'completed');
     const own = good.find(backup => isOwn(backup, catalog));

@@ -4,9 +4,11 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static dev.outrigger.backup.TestNode.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
@@ -84,6 +86,23 @@ class ClusterReplacementTest {
                         .contains(part);
             }
         });
+    }
+
+    @Test
+    void theMembersKnowEachOthersBackupsEvenIfThePlanStoreLosesItsEntry() throws Exception {
+        RestoreId entry = new RestoreId("clock-lineage");
+        backUp("n2", "second");
+        assertThat(idsAfterTheRuleOf("n3")).containsExactly("second");
+        // The sample of format version 1.
+        assertThat(new String(cluster.plans.read(entry).orElseThrow().content(), UTF_8))
+                .startsWith(
+                        "{\"format_version\":1,\"since\":\"2026-11-21T12:00:00Z\",\"unstamped_from\":\"2026-11-21T12:00:00.000Z\",\"processes\":[{\"id\":");
+
+        cluster.plans.remove(entry);
+        backUp("n3", "third");
+
+        assertThat(idsAfterTheRuleOf("n1")).containsExactly("third");
+        assertThat(statusOf("n1")).isEqualTo(HealthStatus.HEALTHY);
     }
 
     @Test

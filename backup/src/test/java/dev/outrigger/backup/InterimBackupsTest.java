@@ -87,7 +87,7 @@ class InterimBackupsTest {
                 .containsEntry("empty", "stays: monthly: 2026-12, yearly: 2026")
                 .containsEntry(
                         "december",
-                        "stays: monthly: 2026-12, yearly: 2026, since the backups between a start with a new state directory and the restore may be empty");
+                        "stays: monthly: 2026-12, yearly: 2026, since the backups between a replacement notice and the restore may be empty");
         assertThat(host.operator.upkeep()).isEmpty();
     }
 

@@ -84,7 +84,7 @@ public enum Setting {
     BACKUP_INCREMENTAL("the number of backups in a series, 2 to 100, or none"),
     /** Whether schedules and retention rules are paused. */
     BACKUP_PAUSED("true or false"),
-    /** Whether a node with a new state directory stays unready until it knows that it needs no restore. */
+    /** Whether a node with new data stays unready until it knows that it needs no restore. */
     BACKUP_WAIT_FOR_RESTORE("true or false"),
     /** How many bytes backups, verifications and test restores may read in a second, together. */
     BACKUP_BYTES_PER_SECOND("bytes, at least 100kB, such as 50MB or 1GiB, or none"),

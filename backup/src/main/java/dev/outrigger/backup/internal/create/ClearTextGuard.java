@@ -31,6 +31,11 @@ public final class ClearTextGuard {
     /** Knows the backups from which a writer that has none of its own may have its data. */
     public interface Predecessors {
 
+        /** Tells whether the node's data has made a backup of its writer, or was restored from it or a later one. */
+        default boolean isOfPresentData(Manifest backup) {
+            return true;
+        }
+
         /** Returns an encrypted backup that the replacement note names, before the first backup at a location. */
         Optional<BackupReference> encryptedInNote(Location location) throws IOException;
 
@@ -88,15 +93,39 @@ public final class ClearTextGuard {
         if (lock.isPresent() && lock.get().recipients().encrypt()) {
             return Optional.of("this backup was begun with encryption");
         }
+        Optional<String> cause = Optional.empty();
         for (int i = index.size() - 1; i >= 0; i--) {
             BackupId id = index.get(i).id();
-            Optional<Recipients> newest = id.equals(request.id()) ? Optional.empty() : recipients(repository, id);
-            if (newest.isPresent()) {
-                return newest.filter(Recipients::encrypt)
-                        .map(any -> "the newest backup of this node or cluster, " + id.clientId() + ", is encrypted");
+            try {
+                Optional<Manifest> backup = id.equals(request.id()) ? Optional.empty() : backup(repository, id);
+                if (backup.isEmpty()) {
+                    continue;
+                }
+                // A copy of the node that encrypts must not stop the backups of an original that does not.
+                boolean isOwn = predecessors.isOfPresentData(backup.get());
+                if (backup.get().recipients().encrypt()) {
+                    cause = cause.or(() -> Optional.of(
+                            "the newest backup of this node or cluster, " + id.clientId() + ", is encrypted"));
+                    if (isOwn) {
+                        return cause;
+                    }
+                } else if (isOwn || cause.isEmpty()) {
+                    return Optional.empty();
+                }
+            } catch (BadManifestException e) {
+                unknown(id, e);
+                return cause;
             }
         }
-        return encryptedPredecessor(repository, members);
+        return cause.isPresent() ? cause : encryptedPredecessor(repository, members);
+    }
+
+    private static Optional<Manifest> backup(BackupRepository repository, BackupId id)
+            throws IOException, BadManifestException {
+        return repository
+                .manifests()
+                .readOrMalformed(id)
+                .filter(manifest -> manifest.status().isBackup());
     }
 
     private Optional<String> encryptedPredecessor(BackupRepository repository, List<MemberEncryption> members)
@@ -134,11 +163,7 @@ public final class ClearTextGuard {
     /** Returns empty if the backup is unfinished or deleted, and no recipients if its manifest is unreadable. */
     private static Optional<Recipients> recipients(BackupRepository repository, BackupId id) throws IOException {
         try {
-            return repository
-                    .manifests()
-                    .readOrMalformed(id)
-                    .filter(manifest -> manifest.status().isBackup())
-                    .map(Manifest::recipients);
+            return backup(repository, id).map(Manifest::recipients);
         } catch (BadManifestException e) {
             return Optional.of(unknown(id, e));
         }

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code /replacement} below the prefix of the admin API: the note of a node that has started with a new state directory.
+ * Serves {@code /replacement} below the prefix of the admin API: the note of a node that finds backups which its data has not made.
  *
  * <pre>
  *   GET    …/replacement    {"replacement":{"message":"…","backups":[…],…}|null,"state":{…}|null}
@@ -39,7 +39,8 @@ public final class ReplacementRoutes {
                             .field("size_bytes", JsonSchema.integer())
                             .field("tables", JsonSchema.listOf(JsonSchema.string()))))
             .field("more_writers", JsonSchema.integer())
-            .field("unreadable", JsonSchema.integer());
+            .field("unreadable", JsonSchema.integer())
+            .field("new_data", JsonSchema.bool());
 
     private static final Operation GET = Operation.of(BackupRoutes.TAG)
             .responses(
@@ -81,7 +82,7 @@ public final class ReplacementRoutes {
         String path = sidecar.adminPrefix() + "/replacement";
         return List.of(
                 Route.get(path)
-                        .summary("The older backups that a node with a new state directory may need")
+                        .summary("The backups that this node's present data has not made, and that it may need")
                         .describedBy(GET)
                         .handledBy(request -> {
                             request.notes().periodic(); // The members of a cluster ask each other.

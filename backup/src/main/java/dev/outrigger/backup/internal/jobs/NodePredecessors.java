@@ -1,7 +1,10 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.create.BackupReference;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.replacement.ToolRestores;
 import dev.outrigger.backup.internal.task.TaskQueue;
@@ -15,7 +18,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Finds the backups that a node may have its data from, in its replacement note, its jobs and the restores by the backup tool. Safe for use by many threads. */
-public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRestores ofTool)
+public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRestores ofTool, Ownership ownership)
         implements ClearTextGuard.Predecessors {
 
     /** Returns the backup of the last restore, unless a backup has completed since. */
@@ -35,6 +38,13 @@ public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRe
                 .findFirst()
                 .flatMap(outcome -> new TaskResult(Optional.of(outcome)).object())
                 .flatMap(BackupReference::read);
+    }
+
+    @Override
+    public boolean isOfPresentData(Manifest backup) {
+        Ownership.Standing standing =
+                ownership.of(backup.origin().flatMap(BackupOrigin::stamp), backup.timestamp(), false);
+        return standing == Ownership.Standing.OWN || standing == Ownership.Standing.FROZEN;
     }
 
     @Override

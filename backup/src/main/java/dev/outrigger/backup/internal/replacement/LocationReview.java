@@ -250,9 +250,14 @@ final class LocationReview {
         if (!(exists && sighting.isOlder())
                 && sighting.hold().isPresent()
                 && openHolds(repository).contains(sighting.hold().get())) {
+            // The node that made the deleted backups has placed a hold too, on backups that this data owns.
+            long first = backups.stream()
+                    .filter(backup -> !exists && backup.stamp().isPresent())
+                    .mapToLong(BackupEntry::sequence)
+                    .reduce(sighting.hold().get(), Math::min);
             closeHolds(
                     repository,
-                    sighting.hold().get(),
+                    first,
                     backups.stream().flatMap(backup -> backup.tables().stream()).collect(Collectors.toSet()));
         }
         data.change(next -> next.sightings.remove(location));

@@ -226,6 +226,7 @@ public record ReplacementNote(
                                                 .map(TableName::value)
                                                 .toList()))
                 .field("more_writers", moreWriters)
-                .field("unreadable", unreadable);
+                .field("unreadable", unreadable)
+                .field("new_data", doubt != Doubt.OTHER_DATA);
     }
 }

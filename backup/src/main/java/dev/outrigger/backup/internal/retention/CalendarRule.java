@@ -31,7 +31,7 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
     private static final int MAX_ESTIMATED_PERIODS = 100;
 
     private static final String WITHOUT_INTERIM =
-            ", since the backups between a start with a new state directory and the restore may be empty";
+            ", since the backups between a replacement notice and the restore may be empty";
 
     /** Creates a rule with one zone. */
     public CalendarRule(KeptPeriods periods, ZoneId zone) {

@@ -1,0 +1,304 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.testing.NeedsUnix;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Accidents after which a location has backups that the node's present data has not made. */
+@NeedsUnix("DirectoryTables")
+class ForeignBackupsTest {
+
+    private static final String OTHER_DATA = "that its present data has not made";
+
+    @TempDir
+    Path directory;
+
+    private ReplaceableNode host;
+    private TestNode node;
+    private volatile boolean mounted = true;
+
+    @BeforeEach
+    void makeABackupWithData() throws IOException {
+        MemoryStore mountPoint = new MemoryStore();
+        host = new ReplaceableNode(directory.resolve("volume"));
+        node = host.node;
+        host.settings = builder -> builder.waitForRestore()
+                .opener(location -> mounted || !location.toString().equals(TEST_LOCATION)
+                        ? node.store(location.toString())
+                        : mountPoint);
+        host.start();
+        awaitReady();
+        host.backUp("real");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        host.close();
+    }
+
+    private boolean waits() {
+        return !node.sidecar.gates.stream().allMatch(ReadinessGate::isOpen);
+    }
+
+    private void awaitReady() {
+        host.eventually(() -> assertThat(waits()).isFalse());
+    }
+
+    private void awaitNote(String... parts) {
+        host.eventually(() -> assertThat(host.note()).contains(parts));
+    }
+
+    private void copyVolume(String from, String to) throws IOException {
+        Path source = directory.resolve(from);
+        FileTree.delete(directory.resolve(to));
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(to).resolve(source.relativize(file)));
+            }
+        }
+    }
+
+    /** Returns a node on a clone of the volume, which has not started yet. */
+    private ReplaceableNode newCopy(UnaryOperator<BackupsBuilder> settings) throws Exception {
+        host.close();
+        copyVolume("volume", "clone");
+        host.start();
+        ReplaceableNode copy = new ReplaceableNode(directory.resolve("clone"));
+        copy.settings = builder ->
+                settings.apply(builder).clock(node.clock).opener(location -> node.store(location.toString()));
+        return copy;
+    }
+
+    private void backUpOnACopy(UnaryOperator<BackupsBuilder> settings) throws Exception {
+        try (ReplaceableNode copy = newCopy(settings)) {
+            host.backUp("original");
+            host.kept();
+            copy.start();
+            copy.backUp("copy");
+            assertThat(copy.kept()).containsOnly("copy", "original");
+        }
+    }
+
+    @Test
+    void backupsOnAVolumeThatIsMountedLateStayAndMakeTheNodeWait() throws Exception {
+        host.loseTheDisk();
+        mounted = false;
+        host.start();
+        awaitReady();
+        host.backUp("hidden");
+        host.close();
+        mounted = true;
+        host.start();
+
+        host.backUp("empty-1");
+        host.backUp("empty-2");
+
+        assertThat(host.kept()).contains("real");
+        awaitNote("restore its backup real (");
+        assertThat(waits()).isTrue();
+
+        host.close();
+        mounted = false;
+        host.start();
+        host.backUp("hidden-2");
+        assertThat(waits()).as("while the volume is missing again").isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptiedDataDirectoryIsNoticedEvenIfTheEngineFillsItAndCrashes(boolean wrapsTables) throws Exception {
+        host.wrapsTables = wrapsTables;
+        host.close();
+        TestFiles.remove(host.data.resolve("orders"));
+        TestFiles.remove(host.data.resolve("users"));
+        host.openTables();
+        host.write("");
+        host.restart();
+
+        assertThat(waits()).isTrue();
+        awaitNote("restore its backup real (", "with an empty data directory");
+        host.backUp("empty");
+        assertThat(host.kept()).contains("real");
+
+        host.restore("real", "");
+        host.restart();
+        assertThat(waits()).isFalse();
+        host.backUp("next");
+        assertThat(host.kept()).containsExactly("next");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void tablesThatWereDroppedOrBackedUpWithoutFilesAreNotLost(boolean dropped) throws Exception {
+        for (String table : List.of("orders", "users")) {
+            TestFiles.remove(host.data.resolve(dropped ? table : table + "/rows"));
+            if (dropped) {
+                node.backups.tableDropped(new TableName(table));
+            }
+        }
+        if (!dropped) {
+            host.backUp("without-files");
+        }
+
+        host.restart();
+
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void anOldSnapshotDeletesNoLaterBackupAndDoesNotWait() throws Exception {
+        host.close();
+        copyVolume("volume", "snapshot");
+        host.start();
+        host.backUp("later");
+        host.kept();
+        host.close();
+        copyVolume("snapshot", "volume");
+        host.start();
+
+        host.backUp("stale-1");
+        host.backUp("stale-2");
+
+        assertThat(host.kept()).containsExactly("stale-2", "later");
+        awaitNote(OTHER_DATA, "restore its backup later (");
+        assertThat(waits()).isFalse();
+
+        host.restore("later", "");
+        host.backUp("next");
+        assertThat(host.note()).isEmpty();
+        assertThat(host.kept()).containsExactly("next");
+    }
+
+    @Test
+    void aCopyNeitherStopsTheOriginalNorDisplacesItsBackups() throws Exception {
+        backUpOnACopy(builder -> builder);
+
+        host.restart();
+        awaitNote(OTHER_DATA, "give it another writer name");
+        assertThat(waits()).isFalse();
+        assertThat(host.kept()).containsOnly("copy", "original");
+
+        node.delete("/replacement");
+        assertThat(host.kept()).containsOnly("copy", "original");
+        host.backUp("next");
+        assertThat(host.kept()).containsExactly("next");
+    }
+
+    @Test
+    void aCopyThatEncryptsDoesNotStopTheBackupsOfTheOriginal() throws Exception {
+        backUpOnACopy(builder -> builder.encryptTo(TestKey.ONLINE.recipient())
+                .signingKey(new byte[16])
+                .acceptUnsigned());
+
+        host.backUp("next");
+
+        assertThat(host.kept()).contains("next");
+    }
+
+    @Test
+    void theNoticeEndsWhenTheBackupsOfTheCopyAreDeleted() throws Exception {
+        backUpOnACopy(builder -> builder);
+        host.backUp("noticed");
+        String copy = "/backups/copy?location=" + TEST_LOCATION;
+        assertThat(node.delete(copy)).startsWith("409 ");
+
+        node.await(TestNode.jobIdOf(node.delete(copy + "&last=true")), "completed");
+        host.backUp("next");
+
+        assertThat(host.note()).isEmpty();
+        assertThat(host.kept()).containsExactly("next");
+    }
+
+    @Test
+    void aRequestedBackupOfOneTableThatNamesTheRuleDoesNotEndTheWait() throws Exception {
+        host.requestBackup("users", "\"rule\":\"default\",\"table_names\":[\"users\"]");
+        host.loseTheDisk();
+        host.start();
+
+        host.restore("users", "");
+        assertThat(waits()).isTrue();
+        awaitNote("restore its backup real (", " and then users (");
+
+        host.restore("real", ",\"table_names\":[\"orders\"]");
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void aLocationThatAnswersLaterAdoptsOnlyWhatExistedAtTheDismissal() throws Exception {
+        try (ReplaceableNode copy = newCopy(builder -> builder)) {
+            host.loseTheDisk();
+            node.store().setHook(StoreHooks.failingAlways());
+            host.start();
+            assertThat(node.delete("/replacement")).startsWith("503 ");
+            host.close();
+            node.store().setHook(StoreHooks.NONE);
+            node.clock.advance(Duration.ofHours(1));
+            copy.policy = BackupPolicy.at(TEST_LOCATION);
+            copy.start();
+            copy.backUp("later");
+        }
+        host.start();
+
+        host.backUp("next");
+
+        assertThat(host.note()).contains(OTHER_DATA, "restore its backup later (");
+        assertThat(new Operator(node, TEST_LOCATION).listed("retention").get("real"))
+                .doesNotContain("has not made it");
+    }
+
+    @Test
+    void aClockThatIsBehindHidesNoOlderBackup() throws Exception {
+        host.loseTheDisk();
+        node.clock.jump(Duration.ofDays(-30));
+        host.start();
+
+        awaitNote("If node-1 has lost its tables");
+        assertThat(waits()).isTrue();
+
+        host.restore("real", "");
+        assertThat(host.note()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"format_version\":2}"})
+    void aLineageThatCannotBeReadCostsNoBackup(String content) throws Exception {
+        host.close();
+        Files.writeString(host.state.resolve("lineage.json"), content);
+        host.start();
+
+        host.backUp("next");
+
+        assertThat(host.kept()).containsExactly("next", "real");
+        assertThat(waits()).isFalse();
+    }
+
+    /** The sample of format version 1. */
+    @Test
+    void aStoredSurveyOfTheDataDirectoryOpens() throws Exception {
+        host.close();
+        Files.writeString(host.data.resolve(".outrigger/files-at-start.json"), "{\"format_version\":1,\"tables\":[]}");
+
+        host.start();
+
+        assertThat(waits()).isTrue();
+    }
+}
