@@ -105,19 +105,34 @@ groups:
           description: 'Replace the certificate and key files. The node reads them without a restart.'
           runbook: docs/troubleshooting.md#certificateexpires
 
+      # The members of a cluster share a writer. Only the member that made a backup knows when.
+      - record: job_writer:outrigger_backup_last_success_timestamp_seconds:max
+        expr: >-
+          max by (job, writer) (outrigger_backup_last_success_timestamp_seconds
+          + ignoring (writer) group_left (writer) 0 * outrigger_backup_writer_start_timestamp_seconds)
+
+      # Since when a writer has had no backup: since its last one, or else since its first start. The ranges remember nodes that are gone.
+      # Nodes of 0.5.0 and earlier name no writer, so a job that has such a node counts as a whole.
+      - record: job_writer:outrigger_backup_none_since_timestamp_seconds:15d
+        expr: >-
+          (max_over_time(job_writer:outrigger_backup_last_success_timestamp_seconds:max[15d]) > 0
+          or min by (job, writer) (min_over_time(outrigger_backup_writer_start_timestamp_seconds[15d])))
+          unless on (job) (outrigger_backup_last_success_timestamp_seconds unless ignoring (writer) outrigger_backup_writer_start_timestamp_seconds)
+          or on (job) max by (job) (max_over_time(outrigger_backup_last_success_timestamp_seconds[15d]))
+
       - alert: BackupTooOld
-        # The members of a cluster back up together. For nodes that each have backups of their own, write "instance" instead of "job".
-        # Only the member that made a backup knows when, and it may be down or gone. The alert ends when the range has no sample left.
         # The second part excuses the gaps of a schedule, such as a weekend.
         expr: >-
-          time() - max by (job) (max_over_time(outrigger_backup_last_success_timestamp_seconds[15d])) > 2 * 86400
-          unless max by (job) (max_over_time(outrigger_backup_last_success_timestamp_seconds[15d]))
-          >= max by (job) (outrigger_backup_expected_timestamp_seconds{type="backup"})
+          time() - job_writer:outrigger_backup_none_since_timestamp_seconds:15d > 2 * 86400
+          unless job_writer:outrigger_backup_none_since_timestamp_seconds:15d
+          >= max by (job, writer) (outrigger_backup_expected_timestamp_seconds{type="backup"}
+          or outrigger_backup_expected_timestamp_seconds{type="backup"}
+          + ignoring (type, writer) group_left (writer) 0 * outrigger_backup_writer_start_timestamp_seconds)
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.job }} has had no complete backup for two days'
+          summary: '{{ with $labels.writer }}Writer {{ . }} of {{ end }}{{ $labels.job }} has had no complete backup for two days'
           description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
           runbook: docs/troubleshooting.md#backuptooold
 

@@ -413,6 +413,79 @@ tests:
               summary: 'db has had no complete backup for two days'
               description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
               runbook: 'docs/troubleshooting.md#backuptooold'
+  # Each writer of a job counts for itself.
+  - interval: 5m
+    input_series:
+      # A cluster in which one member has made a backup.
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="c1", writer="cluster"}'
+        values: '0x612'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="c1"}'
+        values: '0x287 86400x324'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="c2", writer="cluster"}'
+        values: '0x612'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="c2"}'
+        values: '0x612'
+      # A node that starts after two days, and one whose first weekly backup is not due yet.
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n1", writer="new"}'
+        values: '_x576 172800x36'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n1"}'
+        values: '_x576 0x36'
+      - series: 'outrigger_backup_expected_timestamp_seconds{job="db", instance="n1", type="backup"}'
+        values: '_x576 50000x36'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n2", writer="weekly"}'
+        values: '0x612'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n2"}'
+        values: '0x612'
+      - series: 'outrigger_backup_expected_timestamp_seconds{job="db", instance="n2", type="backup"}'
+        values: '-86400x612'
+      # A node that is gone, one that is paused, and one without a schedule that restarts.
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n3", writer="dead"}'
+        values: '0x12 stale'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n3"}'
+        values: '60x12 stale _x562 172800x36'
+      - series: 'outrigger_backup_expected_timestamp_seconds{job="db", instance="n3", type="backup"}'
+        values: '0x12 stale'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n4", writer="paused"}'
+        values: '0x612'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n4"}'
+        values: '60x612'
+      - series: 'outrigger_backup_expected_timestamp_seconds{job="db", instance="n4", type="backup"}'
+        values: '-86400x287 0x287 86400x36'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n5", writer="unscheduled"}'
+        values: '0x287 86400x324'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n5"}'
+        values: '0x612'
+      # Another node gets the address of the one that is gone.
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n3", writer="heir"}'
+        values: '_x576 172800x36'
+      # A member of 0.5.0 has made the backup of its cluster.
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="mixed", instance="m1"}'
+        values: '0x287 86400x324'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="mixed", instance="m2", writer="cluster"}'
+        values: '0x612'
+      - series: 'outrigger_backup_last_success_timestamp_seconds{job="mixed", instance="m2"}'
+        values: '60x612'
+    alert_rule_test:
+      - eval_time: 48h
+        alertname: BackupTooOld
+      - eval_time: 50h
+        alertname: BackupTooOld
+        exp_alerts:
+          - exp_labels: {job: 'db', writer: 'dead', severity: 'warning'}
+            exp_annotations:
+              summary: 'Writer dead of db has had no complete backup for two days'
+              description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
+              runbook: 'docs/troubleshooting.md#backuptooold'
+          - exp_labels: {job: 'db', writer: 'paused', severity: 'warning'}
+            exp_annotations:
+              summary: 'Writer paused of db has had no complete backup for two days'
+              description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
+              runbook: 'docs/troubleshooting.md#backuptooold'
+          - exp_labels: {job: 'db', writer: 'unscheduled', severity: 'warning'}
+            exp_annotations:
+              summary: 'Writer unscheduled of db has had no complete backup for two days'
+              description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
+              runbook: 'docs/troubleshooting.md#backuptooold'
   # A verification has found two corrupt files and a missing one.
   - interval: 1m
     input_series:

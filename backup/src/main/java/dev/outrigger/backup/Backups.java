@@ -43,6 +43,7 @@ import dev.outrigger.backup.internal.replacement.RestoreWait;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.schedule.LatestBackups;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
@@ -148,6 +149,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final BackupScheduler scheduler;
     private final JobServices services;
     private final Topology topology;
+    private final JobDeadlines deadlines;
     private final LatestBackups latest;
     private final ReplacementSearch search;
     private final ReplacementCheck replacementCheck;
@@ -168,7 +170,8 @@ public final class Backups implements Extension, AutoCloseable {
         this.waitingBackups = new WaitingBackups(settings.target);
         this.policies = settings.policies;
         this.roots = Set.copyOf(settings.roots);
-        this.latest = new LatestBackups(policies, settings.clock, this::jobs);
+        this.deadlines = JobDeadlines.open(settings.stateDirectory, policies, settings.clock, this::jobs);
+        this.latest = new LatestBackups(policies, settings.clock, this::jobs, deadlines);
 
         Topology.Factory chosen = settings.topology();
         int hostWorkers = settings.hostTasks.values().stream()
@@ -191,8 +194,8 @@ public final class Backups implements Extension, AutoCloseable {
 
         this.replacementCheck = new ReplacementCheck(search);
         this.locationCheck = newLocationCheck(settings);
-        this.upkeepCheck =
-                new UpkeepCheck(services, maintenance, topology.tableWriter(), settings.writableRoots(), () -> started);
+        this.upkeepCheck = new UpkeepCheck(
+                services, maintenance, deadlines, topology.tableWriter(), settings.writableRoots(), () -> started);
         this.unusedSettings = new UnusedSettings(settings);
         this.sidecarWait = new SidecarWait(queue);
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
@@ -311,15 +314,13 @@ public final class Backups implements Extension, AutoCloseable {
                 .check(BackupSettings.CHECK, BackupSettings.OPTIONS, unusedSettings)
                 .routes(this::routes)
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
-                .prefixedMetrics(
-                        sidecar -> metrics.metrics(sidecar.metricsPrefix(), latest::metric, scheduler.report()::metric))
+                .prefixedMetrics(sidecar -> metrics.metrics(
+                        sidecar.metricsPrefix(),
+                        services.backup().writer(),
+                        latest::metric,
+                        scheduler.report()::metric))
                 .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost, () -> names))
-                .statusLine(
-                        "backup",
-                        new LibraryRegistrar.Line(
-                                () -> backupLine(metrics.lastBackup()
-                                        + scheduler.report().outlook()),
-                                scheduler.report()::headline))
+                .statusLine("backup", new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline))
                 .statusLine("restore", outlook::line)
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
@@ -364,7 +365,10 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     /** Failures come last, since they are whole sentences. */
-    private String backupLine(String summary) {
+    private String backupLine() {
+        boolean restored = services.toolRestores().learnedAt().isPresent();
+        String summary = services.metrics().lastBackup(services.backup().writer(), restored)
+                + scheduler.report().outlook();
         return latest.describeFailures()
                 .map(failures -> Sentences.join(summary, failures))
                 .orElse(summary);
@@ -435,6 +439,7 @@ public final class Backups implements Extension, AutoCloseable {
                     .filter(location -> roots.stream().anyMatch(root -> root.contains(location)))
                     .forEach(maintenance::submitGcOnce);
             scheduler.updateSchedule();
+            deadlines.save();
             scheduled = true;
         } catch (TaskRefusedException | TaskStoreException e) {
             LOG.warn("No scheduled job can be recorded. The check {} tries it again", StateDirectoryCheck.NAME, e);
@@ -457,6 +462,7 @@ public final class Backups implements Extension, AutoCloseable {
         } else if (started) {
             scheduler.maintain();
         }
+        deadlines.save();
     }
 
     /**

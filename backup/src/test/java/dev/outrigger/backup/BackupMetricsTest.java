@@ -62,6 +62,8 @@ class BackupMetricsTest {
                             "outrigger_backup_shards{state=\"corrupt\"} 0",
                             "outrigger_backup_aborted_uploads_total 0",
                             "outrigger_backup_orphans 0",
+                            "outrigger_backup_writer_start_timestamp_seconds{writer=\"node-1\"} "
+                                    + node.clock.instant().getEpochSecond(),
                             "outrigger_backup_locked_until_timestamp_seconds 0",
                             "outrigger_backup_last_success_timestamp_seconds 0",
                             "outrigger_restore_last_success_timestamp_seconds 0",

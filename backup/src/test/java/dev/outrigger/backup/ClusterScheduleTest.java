@@ -233,6 +233,7 @@ class ClusterScheduleTest {
         assertThat(backups()).hasSize(2);
         assertThat(cluster.plans.list())
                 .extracting(stored -> stored.restore().value())
+                .filteredOn(name -> !name.equals("clock-deadlines"))
                 .hasSize(2)
                 .allMatch(name -> name.startsWith("clock-"));
     }

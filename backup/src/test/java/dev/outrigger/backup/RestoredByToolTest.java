@@ -95,6 +95,20 @@ class RestoredByToolTest {
     }
 
     @Test
+    void theStatusDoesNotDenyTheRestoredBackup() throws Exception {
+        host.loseTheDisk();
+        host.restoreWithTool("real");
+        node.store().setHook(StoreHooks.failingAlways());
+        host.start();
+        assertThat(node.sidecar.statusLines.get("backup").get()).startsWith("the backup tool has restored a backup");
+
+        node.store().setHook(StoreHooks.NONE);
+        new Operator(node, TEST_LOCATION).run("/gc");
+        assertThat(node.sidecar.statusLines.get("backup").get())
+                .startsWith("the last cleanup found 1 backup of this node's writer");
+    }
+
+    @Test
     void aStoreThatIsDownLearnsOfTheRestoreAfterARestart() throws Exception {
         host.loseTheDisk();
         host.restoreWithTool("real");

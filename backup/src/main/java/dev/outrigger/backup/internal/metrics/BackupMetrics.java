@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.metrics;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.manifest.Increment;
+import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.FileState;
 import dev.outrigger.backup.internal.retention.BackupTotals.Group;
@@ -34,6 +35,7 @@ public final class BackupMetrics {
 
     private static final double MILLIS = 1_000;
 
+    private final Instant startedAt;
     private final TransferMetrics backup;
     private final TransferMetrics restore;
     private final LongAdder skippedBytes = new LongAdder();
@@ -49,6 +51,7 @@ public final class BackupMetrics {
     private volatile Optional<Instant> lockedUntil = Optional.empty();
 
     public BackupMetrics(InstantSource clock) {
+        this.startedAt = clock.instant();
         this.backup = new TransferMetrics(clock);
         this.restore = new TransferMetrics(clock);
     }
@@ -120,13 +123,26 @@ public final class BackupMetrics {
                 "writer", group.getKey().writer(), "rule", group.getKey().rule());
     }
 
-    /** Describes the last backup for people. */
-    public String lastBackup() {
+    /** Describes the last backup for people. Without the record of a job, it tells what else the node knows of backups. */
+    public String lastBackup(WriterName writer, boolean restoredByTool) {
         String good = backup.lastSuccess()
                 .map(age -> "the last backup recorded on this node was completed " + ago(age))
-                .orElse("no completed backup is recorded on this node");
+                .or(() -> describeStored(writer))
+                .orElse(
+                        restoredByTool
+                                ? "the backup tool has restored a backup, and this node knows no newer one"
+                                : "no completed backup is recorded on this node");
         long damaged = damaged().count();
         return good + (damaged > 0 ? "; damaged backups: " + damaged : "");
+    }
+
+    private Optional<String> describeStored(WriterName writer) {
+        return groupTotals().stream()
+                .filter(group -> group.getKey().writer().equals(writer.value()))
+                .map(group -> group.getValue().backups())
+                .reduce(Long::sum)
+                .map(count -> "the last cleanup found " + count + (count == 1 ? " backup" : " backups")
+                        + " of this node's writer");
     }
 
     private static String ago(Duration age) {
@@ -143,7 +159,10 @@ public final class BackupMetrics {
      * @param expectedRuns creates the metric of the schedules from its name
      */
     public MetricsSource metrics(
-            String prefix, Function<String, MetricFamily> latestFailure, Function<String, MetricFamily> expectedRuns) {
+            String prefix,
+            WriterName writer,
+            Function<String, MetricFamily> latestFailure,
+            Function<String, MetricFamily> expectedRuns) {
         List<MetricFamily> families = new ArrayList<>(backup.families(
                 prefix + "_backup", "backups", "Bytes that backups have read, before compression, changed or not."));
         families.add(MetricFamily.counter(
@@ -153,6 +172,13 @@ public final class BackupMetrics {
         families.addAll(restore.families(prefix + "_restore", "restores", "Bytes transferred by restores."));
         families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
         families.add(expectedRuns.apply(prefix + "_backup_expected_timestamp_seconds"));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_writer_start_timestamp_seconds",
+                "Time at which this node has started, with the name of its writer.",
+                () -> List.of(writer),
+                name -> Labels.of("writer", name.value()),
+                name -> startedAt.getEpochSecond()));
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_shards",

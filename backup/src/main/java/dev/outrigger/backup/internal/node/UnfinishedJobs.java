@@ -59,19 +59,11 @@ public final class UnfinishedJobs {
     private static String name(Task job) {
         return switch (job.type()) {
             case BackupScheduler.TYPE ->
-                "next " + ScheduledJob.of(job).map(next -> name(next.kind())).orElse("scheduled job");
+                "next " + ScheduledJob.of(job).map(next -> next.kind().noun()).orElse("scheduled job");
             case GcTask.TYPE -> "cleanup";
             case RehearsalTask.TYPE -> "test restore";
             case VerifyTask.TYPE, VerifyTask.TYPE_OF_ALL -> "verification";
             default -> job.type();
-        };
-    }
-
-    private static String name(ScheduledJob.Kind kind) {
-        return switch (kind) {
-            case BACKUP, REPAIR -> "backup";
-            case SCRUB -> "verification";
-            case PROVE -> "test restore";
         };
     }
 

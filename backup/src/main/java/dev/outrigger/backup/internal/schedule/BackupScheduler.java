@@ -212,7 +212,7 @@ public class BackupScheduler implements TaskHandler {
                 .anyMatch(planned::equals);
     }
 
-    /** Tells whether a task of the schedule has failed to begin a verification or a rehearsal, given as the type of its job. */
+    /** Tells whether a task of the schedule has failed to begin a job of a type. */
     public static boolean hasLeftOut(Task task, String type, Location location) {
         return task.type().equals(TYPE)
                 && task.state() == TaskState.FAILED
@@ -291,6 +291,21 @@ public class BackupScheduler implements TaskHandler {
     /** Tells whether a backup has the id of a scheduled one. */
     static boolean hasMade(BackupId id) {
         return id.value().startsWith(ID_PREFIX);
+    }
+
+    /**
+     * Tells whether a backup, cleanup, verification or rehearsal does all the work that recurs at a location. The rehearsal of a backup that an
+     * operator has chosen counts only if it shows that rehearsals work again.
+     */
+    public static boolean doesScheduledWork(Task job, Location location) {
+        if (job.type().equals(BackupTask.TYPE)) {
+            return isFullBackup(job, location);
+        }
+        MaintenanceRequest request = MaintenanceRequest.decode(job.payload());
+        return request.location().equals(location)
+                && !request.dryRun()
+                && ((request.backup().isEmpty() && request.selection().isEmpty())
+                        || (job.type().equals(RehearsalTask.TYPE) && job.state() == TaskState.COMPLETED));
     }
 
     private static boolean isFullBackup(Task backup, Location location) {

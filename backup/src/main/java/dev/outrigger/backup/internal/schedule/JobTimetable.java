@@ -24,6 +24,9 @@ import java.util.random.RandomGenerator;
  */
 record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> latestDelay, ZoneId zone) {
 
+    /** How long a run may take at least before checks and alerts expect its success. */
+    static final Duration GRACE = Duration.ofDays(1);
+
     private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss VV", Locale.ROOT);
 
     /** Returns all recurring jobs of the policies, also while they are paused. */
@@ -50,6 +53,13 @@ record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> lates
     Instant due(Instant planned, RandomGenerator random) {
         long gap = Duration.between(planned, schedule.next(planned)).toMillis();
         return planned.plusMillis(random.nextLong(Math.min(jitter.toMillis(), gap * 9 / 10) + 1));
+    }
+
+    /** Returns by when a job that is due at a time must succeed: after a day, or the interval around that time, plus the random delay. */
+    Instant deadline(Instant due) {
+        Instant last = schedule.earliestLastRun(due);
+        Duration interval = Duration.between(last, schedule.next(last));
+        return due.plus(interval.compareTo(GRACE) > 0 ? interval : GRACE).plus(jitter);
     }
 
     /** Returns why a run is left out if it begins now; empty if it is in time. */

@@ -24,11 +24,13 @@ import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -68,12 +70,14 @@ public final class LatestBackups {
     private final Map<ScheduledJob, JobTimetable> timings;
     private final InstantSource clock;
     private final Supplier<Collection<Task>> jobs;
+    private final JobDeadlines deadlines;
 
     /** What the members of the cluster know, by series. Never changed, only replaced. */
     private volatile Map<String, EndedBackup> shared = Map.of();
 
     /** @param jobs returns all jobs of this node, the newest first */
-    public LatestBackups(BackupPolicies policies, InstantSource clock, Supplier<Collection<Task>> jobs) {
+    public LatestBackups(
+            BackupPolicies policies, InstantSource clock, Supplier<Collection<Task>> jobs, JobDeadlines deadlines) {
         this.scheduled = policies.policies().stream()
                 .filter(policy -> ScheduledJob.Kind.BACKUP.scheduleIn(policy).isPresent())
                 .map(policy -> Location.parse(policy.location()).toString())
@@ -82,6 +86,7 @@ public final class LatestBackups {
         this.timings = JobTimetable.of(policies);
         this.clock = clock;
         this.jobs = jobs;
+        this.deadlines = deadlines;
     }
 
     /** Makes a queue keep the failures, beyond its history and when their jobs are retried. */
@@ -183,16 +188,34 @@ public final class LatestBackups {
                 .filter(text -> !text.isEmpty());
     }
 
-    /** Runs the check {@value #CHECK}. */
+    /** Runs the check {@value #CHECK}, which also fails while a scheduled backup is overdue. */
     public HealthResult check() {
-        return describeFailures()
-                .map(
-                        failures -> HealthResult.unhealthy(failures)
-                                .withAction(
-                                        policies.paused()
-                                                ? "Once the cause is gone and the node has its data, end the pause and back up all tables."
-                                                : "Once the cause is gone, back up all tables to that location, or wait for the next scheduled backup."))
-                .orElse(HealthResult.healthy());
+        List<String> causes = new ArrayList<>();
+        List<String> remedies = new ArrayList<>();
+        describeFailures().ifPresent(failures -> {
+            causes.add(failures);
+            remedies.add(
+                    policies.paused()
+                            ? "Once the cause is gone and the node has its data, end the pause and back up all tables."
+                            : "Once the cause is gone, back up all tables to that location, or wait for the next scheduled backup.");
+        });
+        for (Location location : policies.locations()) {
+            deadlines
+                    .overdue(new ScheduledJob(ScheduledJob.Kind.BACKUP, location))
+                    .filter(overdue -> overdue.isUnfinished() || !hasFailedAt(location))
+                    .ifPresent(overdue -> {
+                        causes.add(overdue.cause());
+                        remedies.add(overdue.remedy());
+                    });
+        }
+        return causes.isEmpty()
+                ? HealthResult.healthy()
+                : HealthResult.unhealthy(Sentences.join(causes.toArray(String[]::new)))
+                        .withAction(Sentences.join(remedies.stream().distinct().toArray(String[]::new)));
+    }
+
+    private boolean hasFailedAt(Location location) {
+        return failures().stream().anyMatch(backup -> continues(backup, location.toString()));
     }
 
     public MetricFamily metric(String name) {
@@ -209,11 +232,13 @@ public final class LatestBackups {
                         .orElse(0));
     }
 
-    /** Returns a thread that exchanges the latest backups with the other members of a cluster. The caller starts and stops it. */
+    /** Returns a thread that exchanges the latest backups and the deadlines with the other members. The caller starts and stops it. */
     public RepeatingThread sharing(PlanStore plans, Duration interval) {
+        SharedDeadlines sharedDeadlines = deadlines.shareIn(plans);
         return new RepeatingThread("outrigger-backup-latest", LOG, interval, () -> {
             try {
                 share(plans);
+                sharedDeadlines.exchange();
             } catch (IOException e) { // The cluster has no majority, which its own checks tell.
                 LOG.debug("The latest backups of the other members are not known", e);
             }

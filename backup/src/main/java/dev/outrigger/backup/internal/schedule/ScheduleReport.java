@@ -7,7 +7,6 @@ import dev.outrigger.log.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -20,9 +19,6 @@ import java.util.Optional;
 public final class ScheduleReport {
 
     private static final Log LOG = Log.of("outrigger.backup");
-
-    /** How long a run may take before the alerts expect its result. */
-    private static final Duration GRACE = Duration.ofDays(1);
 
     private final BackupPolicies policies;
     private final Map<ScheduledJob, JobTimetable> timings;
@@ -128,7 +124,7 @@ public final class ScheduleReport {
     }
 
     private long expectedSince(ScheduledJob.Kind kind) {
-        Instant due = clock.instant().minus(GRACE);
+        Instant due = clock.instant().minus(JobTimetable.GRACE);
         return timings.entrySet().stream()
                 .filter(each -> each.getKey().kind() == kind)
                 .map(Map.Entry::getValue)

@@ -47,7 +47,17 @@ public record ScheduledJob(Kind kind, Location location) {
             };
         }
 
-        String label() {
+        /** Returns the name for people. */
+        public String noun() {
+            return switch (this) {
+                case BACKUP, REPAIR -> "backup";
+                case SCRUB -> "verification";
+                case PROVE -> "test restore";
+            };
+        }
+
+        /** For a recurring kind, this is also the type of its jobs. */
+        public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }

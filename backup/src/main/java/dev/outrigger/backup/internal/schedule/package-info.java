@@ -1,4 +1,4 @@
-/** Starts jobs by the clock, and knows how the latest backups have ended. */
+/** Starts jobs by the clock, and knows which are overdue and how the latest backups have ended. */
 @NullMarked
 package dev.outrigger.backup.internal.schedule;
 

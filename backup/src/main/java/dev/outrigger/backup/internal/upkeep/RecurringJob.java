@@ -1,10 +1,6 @@
 package dev.outrigger.backup.internal.upkeep;
 
-import dev.outrigger.backup.internal.calendar.Schedule;
 import dev.outrigger.backup.internal.jobs.GcTask;
-import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
-import dev.outrigger.backup.internal.jobs.RehearsalTask;
-import dev.outrigger.backup.internal.jobs.VerifyTask;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.schedule.ScheduledJob;
@@ -28,12 +24,13 @@ import java.util.stream.Stream;
 
 /**
  * A job of the upkeep that recurs at one location. Tells from the records of jobs whether it keeps failing, so a restart changes nothing.
+ * That often shows long before the job is {@linkplain JobDeadlines overdue}, and retention has no deadline.
  *
  * @param name for people
  * @param failures how many in a row are a stoppage
- * @param schedule of its runs, if any member of a cluster may get the next one
+ * @param scheduled empty for retention
  */
-record RecurringJob(String type, String name, Location location, int failures, Optional<Schedule> schedule) {
+record RecurringJob(String type, String name, Location location, int failures, Optional<ScheduledJob> scheduled) {
 
     /** Jobs that have waited in vain count only after so long. The store may come back, and the check of locations reports it meanwhile. */
     private static final Duration MAX_OUTAGE = Duration.ofHours(6);
@@ -51,22 +48,23 @@ record RecurringJob(String type, String name, Location location, int failures, O
             if (policies.retention(at).isPresent()) {
                 all.add(new RecurringJob(GcTask.TYPE, "Retention", at, 1, Optional.empty()));
             }
-            Optional<Schedule> verifications = ScheduledJob.Kind.SCRUB.scheduleIn(policy);
-            if (verifications.isPresent()) {
-                all.add(new RecurringJob(
-                        VerifyTask.TYPE_OF_ALL, "The scheduled verification", at, SCHEDULED_FAILURES, verifications));
-            }
-            Optional<Schedule> rehearsals = ScheduledJob.Kind.PROVE.scheduleIn(policy);
-            if (rehearsals.isPresent()) {
-                all.add(new RecurringJob(
-                        RehearsalTask.TYPE, "The scheduled test restore", at, SCHEDULED_FAILURES, rehearsals));
+            for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.SCRUB, ScheduledJob.Kind.PROVE)) {
+                if (kind.scheduleIn(policy).isPresent()) {
+                    all.add(new RecurringJob(
+                            kind.label(),
+                            "The scheduled " + kind.noun(),
+                            at,
+                            SCHEDULED_FAILURES,
+                            Optional.of(new ScheduledJob(kind, at))));
+                }
             }
         }
         return all;
     }
 
-    Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant now, LibraryNames names) {
-        return repeatedFailure(newestFirst, now, names)
+    /** @param settledUntil failures before this time do not count */
+    Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
+        return repeatedFailure(newestFirst, settledUntil, names)
                 .or(() -> unfinished(newestFirst)
                         .filter(RecurringJob::hasWaitedLong)
                         .findFirst()
@@ -90,9 +88,11 @@ record RecurringJob(String type, String name, Location location, int failures, O
                         .isPresent();
     }
 
-    private Optional<Stoppage> repeatedFailure(Collection<Task> newestFirst, Instant now, LibraryNames names) {
-        List<Task> failed = failedInARow(newestFirst);
-        if (failed.isEmpty() || isRunElsewhere(failed.get(0), newestFirst, now)) {
+    private Optional<Stoppage> repeatedFailure(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
+        List<Task> failed = failedInARow(newestFirst).stream()
+                .filter(job -> !endOf(job).isBefore(settledUntil))
+                .toList();
+        if (failed.isEmpty()) {
             return Optional.empty();
         }
         Task newest = failed.get(0);
@@ -136,23 +136,9 @@ record RecurringJob(String type, String name, Location location, int failures, O
 
     private Stream<Task> runs(Collection<Task> newestFirst) {
         return newestFirst.stream()
-                .filter(job -> job.type().equals(type) ? isRun(job) : BackupScheduler.hasLeftOut(job, type, location));
-    }
-
-    /** A rehearsal that an operator has requested counts only if it shows that rehearsals work again. */
-    private boolean isRun(Task job) {
-        MaintenanceRequest request = MaintenanceRequest.decode(job.payload());
-        return request.location().equals(location)
-                && !request.dryRun()
-                && ((request.backup().isEmpty() && request.selection().isEmpty())
-                        || (type.equals(RehearsalTask.TYPE) && job.state() == TaskState.COMPLETED));
-    }
-
-    /** Any member of a cluster may get the next run. If this one has had neither of the next two, the others know better. */
-    private boolean isRunElsewhere(Task failed, Collection<Task> newestFirst, Instant now) {
-        return schedule.filter(times -> times.next(times.next(endOf(failed))).isBefore(now))
-                        .isPresent()
-                && runs(newestFirst).findFirst().equals(Optional.of(failed));
+                .filter(job -> job.type().equals(type)
+                        ? BackupScheduler.doesScheduledWork(job, location)
+                        : BackupScheduler.hasLeftOut(job, type, location));
     }
 
     private static boolean hasWaitedLong(Task job) {

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceService;
 import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.task.TaskRefusedException;
 import dev.outrigger.backup.internal.task.TaskStoreException;
 import dev.outrigger.backup.store.Location;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -50,6 +52,7 @@ public final class UpkeepCheck implements HealthCheck {
     private final BooleanSupplier started;
     private final LostTables lostTables;
     private final MaintenanceService maintenance;
+    private final JobDeadlines deadlines;
     private final HangingJobs hanging = new HangingJobs();
 
     /**
@@ -61,11 +64,13 @@ public final class UpkeepCheck implements HealthCheck {
     public UpkeepCheck(
             JobServices services,
             MaintenanceService maintenance,
+            JobDeadlines deadlines,
             TableWriter writer,
             List<Location> roots,
             BooleanSupplier started) {
         this.services = services;
         this.maintenance = maintenance;
+        this.deadlines = deadlines;
         this.lostTables = new LostTables(() -> writer.tables(services.backup()));
         List<Location> ofPolicies = services.policies().locations();
         this.locations = (ofPolicies.isEmpty() ? roots : ofPolicies)
@@ -125,7 +130,14 @@ public final class UpkeepCheck implements HealthCheck {
         List<Stoppage> found = new ArrayList<>(
                 hanging.find(recurring, jobs, services.nanoTime().getAsLong()));
         for (RecurringJob job : recurring) {
-            job.stoppage(jobs, now, services.backup().names().get()).ifPresent(found::add);
+            Instant settledUntil = job.scheduled().map(deadlines::settledUntil).orElse(Instant.EPOCH);
+            Optional<Stoppage> failing =
+                    job.stoppage(jobs, settledUntil, services.backup().names().get());
+            failing.ifPresent(found::add);
+            job.scheduled()
+                    .flatMap(deadlines::overdue)
+                    .filter(overdue -> overdue.isUnfinished() || failing.isEmpty())
+                    .ifPresent(overdue -> found.add(new Stoppage(overdue.cause(), overdue.remedy())));
             if (started.getAsBoolean() && job.needsCollection(jobs, now)) {
                 try {
                     maintenance.submitGcOnce(job.location());

@@ -63,8 +63,8 @@ class RecurringJobTest {
                 Optional.of(day(day)).filter(any -> state.isFinal()));
     }
 
-    private static Optional<Stoppage> stoppage(List<Task> newestFirst, Instant now) {
-        return DAILY.stoppage(newestFirst, now, LibraryNames.unchanged());
+    private static Optional<Stoppage> stoppage(List<Task> newestFirst, Instant settledUntil) {
+        return DAILY.stoppage(newestFirst, settledUntil, LibraryNames.unchanged());
     }
 
     private static Task failed(int day) {
@@ -72,18 +72,16 @@ class RecurringJobTest {
     }
 
     @Test
-    void aMemberForgetsItsFailuresWhenOthersHaveHadTheRunsForTwoIntervals() {
-        assertThat(stoppage(List.of(failed(2), failed(1)), day(4))).isPresent();
-        assertThat(stoppage(List.of(failed(2), failed(1)), day(5))).isEmpty();
-        assertThat(stoppage(List.of(job(3, SCHEDULED, TaskState.PENDING), failed(2), failed(1)), day(5)))
-                .isPresent();
+    void aMemberForgetsTheFailuresBeforeASuccessOfAnother() {
+        assertThat(stoppage(List.of(failed(4), failed(2)), day(1))).isPresent();
+        assertThat(stoppage(List.of(failed(4), failed(2)), day(3))).isEmpty();
     }
 
     @Test
     void aRequestedRehearsalCountsOnlyIfItSucceeds() {
-        assertThat(stoppage(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(2)))
+        assertThat(stoppage(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(0)))
                 .isEmpty();
-        assertThat(stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(3)))
+        assertThat(stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(0)))
                 .isEmpty();
     }
 
@@ -121,8 +119,8 @@ class RecurringJobTest {
         Set<TaskId> ids = DAILY.jobsToKeep(all).collect(Collectors.toSet());
 
         assertThat(ids).hasSize(3);
-        assertThat(stoppage(all.stream().filter(job -> ids.contains(job.id())).toList(), day(6)))
+        assertThat(stoppage(all.stream().filter(job -> ids.contains(job.id())).toList(), day(0)))
                 .isPresent()
-                .isEqualTo(stoppage(all, day(6)));
+                .isEqualTo(stoppage(all, day(0)));
     }
 }

@@ -90,6 +90,9 @@ class AlertsTest {
             awaitAlert(prometheus, "CertificateExpires", "neglected");
             awaitAlert(prometheus, "BackupDamaged", "neglected");
             awaitAlert(prometheus, "BackupTooOld", "neglected");
+            assertThat(prometheus.answer("ALERTS{alertname=\"BackupTooOld\"}"))
+                    .contains("\"writer\":\"neglected\"")
+                    .doesNotContain("raft-kv"); // It has no backup either, but is new.
             awaitAlert(prometheus, "BackupNotProven", "neglected");
             awaitAlert(prometheus, "MetricsLost", "neglected");
             discover("[]");
