@@ -110,7 +110,7 @@ class ReleasedClusterTest {
     @MethodSource("restores")
     void anInterruptedRestoreCompletesOnAllMembers(Path archive, String sample) throws IOException {
         load(archive, sample);
-        assertThat(cluster.plans.list()).hasSize(1);
+        assertThat(restorePlans()).isOne();
         startAll();
 
         assertRestored();
@@ -166,10 +166,16 @@ class ReleasedClusterTest {
         assertThat(job.object("result").string("status")).isEqualTo("completed");
     }
 
+    private long restorePlans() throws IOException {
+        return cluster.plans.list().stream()
+                .filter(plan -> !plan.restore().value().startsWith("clock-"))
+                .count();
+    }
+
     /** Each member had other content before, and now has that of each shard's leader. */
     private void assertRestored() throws IOException {
         awaitNewestJob("restore");
-        await().until(() -> cluster.plans.list().isEmpty());
+        await().until(() -> restorePlans() == 0);
         for (TestCluster.Node node : cluster.nodes.values()) {
             assertThat(node.files(TestCluster.LOWER))
                     .isEqualTo(Map.of("shards/0/a", "a at n1", "shards/1/b", "b at n2"));
