@@ -127,6 +127,21 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
+    void aMemberThatCannotTellTheOthersOfABackupRefusesIt() {
+        cluster.plans.setListener(new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                throw new IOException("no majority");
+            }
+        });
+
+        assertThat(n1.post("/backup?wait=0", backupRequest("safety")))
+                .startsWith("503 ")
+                .contains("PlanStore");
+        assertThat(n1.jobs("backup")).hasSize(1);
+    }
+
+    @Test
     void cancelingTheBackupReleasesTheRestore() throws Exception {
         String backup = backUp();
         String restore = restoreBehind(backup);

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /**
  * Stores the plans of restores, so that restores continue after a crash. A single node stores them in files. A cluster provides a store
  * that all members share and that is consistent: a read returns at least every write that completed before it, on any member, and of two
- * writes over the same version only one succeeds.
+ * writes over the same version only one succeeds. The library also keeps a small document there for each unfinished backup.
  *
  * <p>Safe for use by many threads.
  */

@@ -68,6 +68,7 @@ public final class BackupService {
                             + " Name fewer tables, or leave out table_names to back up all.");
         }
         requireTables(tables);
+        services.order().update(); // Refuses the request if no other member could learn of the backup.
         Task job = enqueue(request);
         services.order().tryUpdate(); // Before the response, so that a later restore waits on any member.
         return job;

@@ -83,12 +83,12 @@ public final class JobOrder {
     }
 
     /** Calls {@link #update}, and tells whether it has succeeded. */
-    public boolean tryUpdate() {
+    boolean tryUpdate() {
         try {
             update();
             return true;
         } catch (IOException | RuntimeException e) {
-            LOG.debug("The claims of backups cannot be stored now; the next backup or restore tries again", e);
+            LOG.warn("The plan store cannot record which backups are unfinished. The node tries again by itself.", e);
             return false;
         }
     }
