@@ -14,7 +14,6 @@ import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ final class Node {
     final Volume volume;
     final Stall stall = new Stall();
     final RunningBackups running;
-    final Instant startedAt;
 
     /** What the checks said when the node last came to rest. */
     Map<String, String> failing = Map.of();
@@ -40,9 +38,6 @@ final class Node {
     /** Whether a backup may have begun in an earlier step. */
     boolean wasBackingUp;
 
-    /** When the node was last seen waiting for a restore, which pauses its schedule. */
-    Instant pausedAt = Instant.EPOCH;
-
     private final DirectoryTables tables;
     private final ManualClock clock;
 
@@ -51,7 +46,10 @@ final class Node {
         this.writer = writer;
         this.volume = volume;
         this.clock = world.clock;
-        this.startedAt = clock.instant();
+        volume.starts.add(clock.instant());
+        if (world.isHostBusy) {
+ stall.after(0);
+}
         tables = DirectoryTables.builder(volume.data(), table -> {}, table -> open(table.value()))
                 .open();
         for (String table : volume.tables) {

@@ -61,7 +61,7 @@ final class Operator {
         List<Step> accidents =
                 List.of(this::lose, this::lose, this::revert, this::copy, this::toggleMount, this::stall, this::stall);
         List<Step> whileStalled =
-                List.of(this::release, this::restore, this::restoreWithTool, this::threeNights, this::cancel);
+                List.of(this::release, this::restore, this::restoreWithTool, this::fourNights, this::cancel);
         boolean hasAccidents = !choices.oneIn(5);
         begin(hasAccidents);
         for (int steps = 0; choices.beginStep(steps < STEPS); steps++) {
@@ -141,9 +141,18 @@ final class Operator {
         rules.checkNight(able, now);
     }
 
-    private void threeNights(Node node) throws Exception {
-        for (int nights = 0; nights < 3; nights++) {
-            night(node);
+    private void fourNights(Node node) throws Exception {
+        boolean restarts = choices.oneIn(2);
+        Node current = node;
+        for (int nights = 0; nights < 4; nights++) {
+            night(current);
+            if (restarts && current.stall.isActive() && current.volume.restores.isEmpty()) {
+                world.log("restart " + current + ", whose host stays busy");
+                world.isHostBusy = true;
+                current = world.start(World.WRITER, end(current));
+                world.isHostBusy = false;
+                rules.check();
+            }
         }
     }
 

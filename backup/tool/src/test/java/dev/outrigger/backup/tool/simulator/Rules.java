@@ -22,8 +22,7 @@ record Rules(World world) {
     /** Longer than the pause between two searches of a node. */
     private static final Duration SEARCH = Duration.ofMinutes(11);
 
-    /** A day until the next planned time, and a day of grace. */
-    private static final Duration OVERDUE = Duration.ofDays(2).plusHours(1);
+    private static final Duration DAY = Duration.ofDays(1);
 
     /** Lets the nodes finish the step and look around, and checks what they have done and what they show. */
     void check() throws Exception {
@@ -186,7 +185,7 @@ record Rules(World world) {
     private void checkWait(Node node) {
         Volume volume = node.volume;
         if (node.running.waitsForRestore()) {
-            node.pausedAt = world.clock.instant();
+            volume.pausedAt = world.clock.instant();
             require(!volume.older.isEmpty(), "a node waits although it has its data", node);
             require(node.showsNotice(), "a node waits without a notice", node);
         } else if (world.waitsForRestore && volume.needsRestore) {
@@ -196,10 +195,12 @@ record Rules(World world) {
 
     private void checkOverdue(Node node) {
         for (Task job : node.unfinishedBackups()) {
-            Instant since = Collections.max(List.of(job.createdAt(), node.startedAt, node.pausedAt));
+            // No backup has succeeded at the next planned time. Only the first start after it grants another day.
+            Instant planned = Collections.max(List.of(job.createdAt(), node.volume.pausedAt)).plus(DAY);
+            Instant since = Optional.ofNullable(node.volume.starts.higher(planned)).orElse(planned);
             require(
                     node.running.waitsForRestore()
-                            || since.plus(OVERDUE).isAfter(world.clock.instant())
+                            || since.plus(DAY).plus(SEARCH).isAfter(world.clock.instant())
                             || node.failing.containsKey("backup-latest"),
                     "backups stand still, and their check passes",
                     node);

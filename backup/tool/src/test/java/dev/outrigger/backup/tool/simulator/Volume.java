@@ -1,5 +1,7 @@
 package dev.outrigger.backup.tool.simulator;
 
+import java.util.NavigableSet;
+import java.time.Instant;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,6 +56,11 @@ final class Volume {
     /** How many backups the history had seen at the last restore. */
     int backupsAtRestore;
 
+    final NavigableSet<Instant> starts = new TreeSet<>();
+
+    /** When its node was last seen waiting for a restore, which pauses the schedule. */
+    Instant pausedAt = Instant.EPOCH;
+
     Volume(Path directory) {
         this.directory = directory;
     }
@@ -105,6 +112,8 @@ final class Volume {
         copy.moments.addAll(moments);
         copy.needsRestore = needsRestore;
         copy.backupsAtRestore = backupsAtRestore;
+        copy.starts.addAll(starts);
+        copy.pausedAt = pausedAt;
         return copy;
     }
 }

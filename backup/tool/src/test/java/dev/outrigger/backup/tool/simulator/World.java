@@ -44,6 +44,9 @@ final class World {
 
     boolean hadAccident;
 
+    /** Whether the first transfer of a node that starts now stalls. */
+    boolean isHostBusy;
+
     private final Path home;
     private final boolean isIncremental;
     private int names;
