@@ -7,12 +7,16 @@ import static dev.outrigger.backup.TestNode.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +90,41 @@ class ClusterReplacementTest {
                         .contains(part);
             }
         });
+    }
+
+    /** Makes the first backup look like one of 0.5.0. */
+    private void removeTheStamp() throws IOException {
+        ObjectName name = new BackupNames(new BackupId("real")).manifest();
+        String manifest = new String(cluster.sharedStore.read(name, 100_000).orElseThrow(), UTF_8);
+        cluster.sharedStore.replace(
+                name, manifest.replaceFirst("\"stamp\":\\{[^}]*},", "").getBytes(UTF_8));
+    }
+
+    @Test
+    void theNoteOfNewMembersEndsWhenAnOlderOneReturns() throws Exception {
+        removeTheStamp();
+        cluster.node("n1").close();
+        loseTheDisks("n2", "n3");
+        awaitAnswer("restore its backup real (", "n2", "n3");
+
+        cluster.node("n1").start();
+
+        awaitAnswer("\"replacement\":null", "n1", "n2", "n3");
+    }
+
+    @Test
+    void aMemberThatHasOtherDataMakesNobodyAdoptOlderBackups() throws Exception {
+        removeTheStamp();
+        loseTheDisks("n1", "n2", "n3");
+        awaitAnswer("restore its backup real (", "n1", "n2", "n3");
+
+        cluster.node("n1").close();
+        Files.delete(directory.resolve("n1-ops/replacement.json")); // As after the restore of another writer's backup.
+        cluster.node("n1").start();
+        awaitAnswer("\"state\":null", "n2");
+        backUp("n2", "next");
+
+        assertThat(statusOf("n2")).isEqualTo(HealthStatus.UNHEALTHY);
     }
 
     @Test

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.testing.NeedsUnix;
@@ -127,6 +129,7 @@ class ForeignBackupsTest {
     @ValueSource(booleans = {false, true})
     void anEmptiedDataDirectoryIsNoticedEvenIfTheEngineFillsItAndCrashes(boolean wrapsTables) throws Exception {
         host.wrapsTables = wrapsTables;
+        Files.createSymbolicLink(host.data.resolve("app.conf"), Files.createFile(directory.resolve("app.conf")));
         host.close();
         TestFiles.remove(host.data.resolve("orders"));
         TestFiles.remove(host.data.resolve("users"));
@@ -263,6 +266,105 @@ class ForeignBackupsTest {
         assertThat(host.note()).contains(OTHER_DATA, "restore its backup later (");
         assertThat(new Operator(node, TEST_LOCATION).listed("retention").get("real"))
                 .doesNotContain("has not made it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"s3://bucket", "s3://bucket/below"})
+    void aRestoreIsCompleteOnlyWithTheTablesOfAllLocations(String other) throws Exception {
+        String users = "{\"backup_id\":\"users\",\"location\":\"" + other + "\",\"table_names\":[\"users\"]";
+        Operator operator = new Operator(node, other);
+        node.clock.advance(Duration.ofSeconds(1));
+        operator.run("/backup?wait=0", users + "}");
+        host.loseTheDisk();
+        host.start();
+
+        operator.run("/restore", operator.restoreRequest("users"));
+        awaitNote("restore its backup real (");
+        assertThat(waits()).isTrue();
+
+        host.restore("real", ",\"table_names\":[\"orders\"]");
+        assertThat(waits()).isFalse();
+        assertThat(host.note()).isEmpty();
+    }
+
+    @Test
+    void aDismissalOnTheOriginalDoesNotVouchForTheBackupOfAnEmptyCopy() throws Exception {
+        try (ReplaceableNode copy = newCopy(builder -> builder)) {
+            TestFiles.remove(copy.state);
+            copy.start();
+            copy.backUp("empty");
+        }
+        node.delete("/replacement");
+        node.delete("/replacement");
+        host.loseTheDisk();
+        host.start();
+
+        host.restore("empty", "");
+
+        assertThat(waits()).isTrue();
+        assertThat(host.note()).contains("real (");
+    }
+
+    @Test
+    void aCopyWithAWrongClockDoesNotMakeTheOriginalWait() throws Exception {
+        backUpOnACopy(builder -> {
+            node.clock.jump(Duration.ofDays(-30));
+            return builder;
+        });
+        node.clock.jump(Duration.ofDays(30));
+
+        host.backUp("next");
+
+        assertThat(host.note()).contains(OTHER_DATA);
+        assertThat(waits()).isFalse();
+    }
+
+    @Test
+    void theRestoreOfTheToolCountsWhenItsLocationIsMountedLate() throws Exception {
+        host.loseTheDisk();
+        host.restoreWithTool("real");
+        mounted = false;
+        host.start();
+        host.eventually(
+                () -> assertThat(host.state.resolve("lineage.json")).content().doesNotContain("presumed"));
+        mounted = true;
+
+        host.backUp("next");
+
+        assertThat(host.note()).isEmpty();
+        assertThat(host.kept()).containsExactly("next");
+    }
+
+    @Test
+    void anotherLocationShowsThatTheToolHasLeftOutATable() throws Exception {
+        new Operator(node, "s3://bucket").backUp("far");
+        host.requestBackup("users", "\"table_names\":[\"users\"]");
+        host.loseTheDisk();
+        host.restoreWithTool("users");
+        node.store().setHook(StoreHooks.failingAlways());
+
+        host.start();
+
+        awaitNote("restore its backup far (");
+    }
+
+    @Test
+    void aCleanupRunsAtAFullStoreThatCannotLearnOfTheRestore() throws Exception {
+        host.loseTheDisk();
+        host.start();
+        host.backUp("empty");
+        node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                if (operation == MemoryStore.Operation.REPLACE && name.contains("~hold~")) {
+                    throw new StoreFullException("full", Location.parse(TEST_LOCATION), new IOException());
+                }
+            }
+        });
+
+        host.restore("real", "");
+
+        assertThat(host.kept()).contains("real");
     }
 
     @Test

@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -43,7 +42,7 @@ final class StartSurvey implements FilesAtStart {
     /** Looks at the directory. What an earlier start has found empty stays so. */
     void take() {
         try {
-            Set<TableName> tables = withFiles(table -> true);
+            Set<TableName> tables = withFiles();
             readEarlier().ifPresent(tables::retainAll);
             found = Optional.of(Set.copyOf(tables));
             DurableFile.write(
@@ -78,16 +77,19 @@ final class StartSurvey implements FilesAtStart {
     @Override
     public Optional<Set<TableName>> found(List<Path> reserved) {
         return found.map(tables ->
-                tables.stream().filter(table -> isTable(table, reserved)).collect(Collectors.toSet()));
+                tables.stream().filter(table -> isFilledTable(table, reserved)).collect(Collectors.toSet()));
     }
 
     @Override
     public Set<TableName> filled(List<Path> reserved) throws IOException {
-        return withFiles(table -> isTable(table, reserved));
+        return data.markerFiles().stream()
+                .map(MarkerFile::table)
+                .filter(table -> isFilledTable(table, reserved))
+                .collect(Collectors.toSet());
     }
 
-    /** Goes by names, since the start must not wait for the volume of a backup root. */
-    private boolean isTable(TableName table, List<Path> reserved) {
+    /** Goes by names first, since the start must not wait for the volume of a backup root. */
+    private boolean isFilledTable(TableName table, List<Path> reserved) {
         try {
             Path directory = data.directory(table).toAbsolutePath().normalize();
             return !table.value().equals(ReservedDirectories.LOST_AND_FOUND)
@@ -97,28 +99,30 @@ final class StartSurvey implements FilesAtStart {
                     && data.settings
                             .tables
                             .map(tables -> tables.test(table.value()))
-                            .orElse(true);
+                            .orElse(true)
+                    && isFilled(directory);
         } catch (TableException | RuntimeException e) {
             return true; // The next backup reports it.
         }
     }
 
-    private Set<TableName> withFiles(Predicate<TableName> counts) throws IOException {
+    /** Includes entries with another volume unseen, since it may hold backups, and may hang. */
+    private Set<TableName> withFiles() throws IOException {
         MountPoints mounts = MountPoints.read(data.settings.process);
         Set<TableName> tables = new HashSet<>();
         for (MarkerFile entry : data.markerFiles()) {
-            if (!counts.test(entry.table())) {
-                continue;
-            }
-            // Another volume may hold backups, and may hang.
-            boolean isElsewhere = !data.settings.isOneTable
-                    && (mounts.find(data.realDirectory(entry.table())).isPresent()
-                            || Files.isSymbolicLink(entry.directory()));
-            if (isElsewhere || (Files.isDirectory(entry.directory()) && hasFile(entry.directory()))) {
+            if ((!data.settings.isOneTable
+                            && mounts.find(data.realDirectory(entry.table())).isPresent())
+                    || isFilled(entry.directory())) {
                 tables.add(entry.table());
             }
         }
         return tables;
+    }
+
+    /** A link does not count, since no backup has its files. */
+    private static boolean isFilled(Path entry) {
+        return Files.isDirectory(entry, NOFOLLOW_LINKS) && hasFile(entry);
     }
 
     /** Hidden entries do not count, since {@code rm -r *} leaves them. */

@@ -57,6 +57,7 @@ public final class ShardTask implements TaskHandler {
     @Override
     public TaskResult run(TaskContext context) throws TaskFailure {
         ShardBackupRequest request = ShardBackupHandler.requestOf(context.task());
+        services.replacement().backupOfOtherMember();
         // Stops the job when its coordinator does not renew the request.
         TaskControl control = new TaskControl(context, transfers(request), () -> shardHandler.isLeaseValid(request));
         control.retryDuring(services.outages());

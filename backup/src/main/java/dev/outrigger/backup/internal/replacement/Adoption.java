@@ -12,9 +12,9 @@ import java.util.Set;
  *
  * @param until later backups are not adopted, since nobody has decided about them
  * @param restored the tables that are back; none for a dismissal
- * @param restoredFrom the time of the newest backup that was restored
+ * @param wholeAt the time of the newest restored backup that has all tables
  */
-record Adoption(Location location, Instant until, Set<TableName> restored, Instant restoredFrom) {
+record Adoption(Location location, Instant until, Set<TableName> restored, Instant wholeAt) {
 
     static Adoption byDismissal(Location location, Instant until) {
         return new Adoption(location, until, Set.of(), until);
@@ -32,7 +32,7 @@ record Adoption(Location location, Instant until, Set<TableName> restored, Insta
         json.field("location", location.toString())
                 .field("until", until)
                 .strings("restored", JsonSets.sorted(restored))
-                .field("restored_from", restoredFrom);
+                .field("whole_at", wholeAt);
     }
 
     static Adoption read(JsonObject json) {
@@ -40,6 +40,6 @@ record Adoption(Location location, Instant until, Set<TableName> restored, Insta
                 Location.parse(json.string("location")),
                 Instant.parse(json.string("until")),
                 JsonSets.parse(json, "restored", TableName::new),
-                Instant.parse(json.string("restored_from")));
+                Instant.parse(json.string("whole_at")));
     }
 }

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** What a node remembers about its data and the backups of its writer. {@link PresentData} changes a copy, which stays as it is once published. */
 final class DataRecord {
@@ -68,8 +70,22 @@ final class DataRecord {
         return Optional.ofNullable(adoptions.get(location));
     }
 
+    Set<TableName> restoredTables(Predicate<Recovery> counts) {
+        return recoveries.stream()
+                .filter(counts)
+                .flatMap(each -> each.tables().stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Tells whether the tool has restored a backup that the node has not found yet, and no location shows that a table is missing. */
     boolean isPresumedRestored() {
-        return recoveries.stream().anyMatch(Recovery::isPresumed);
+        return recoveries.stream().anyMatch(Recovery::isPresumed)
+                && isAllThatIsNeeded(restoredTables(each -> each.status() != Recovery.Status.OTHER));
+    }
+
+    boolean isAllThatIsNeeded(Set<TableName> back) {
+        return sightings.values().stream()
+                .allMatch(seen -> back.containsAll(seen.needed().tables()));
     }
 
     /** Returns the sightings that raise the notice: those that no restore or dismissal is about to settle. */
@@ -78,9 +94,10 @@ final class DataRecord {
                 .filter(seen -> adoption(seen.location())
                         .filter(due -> due.includes(seen.time()))
                         .isEmpty())
-                .filter(seen -> recoveries.stream()
-                        .noneMatch(recovery ->
-                                recovery.isPresumed() && !seen.time().isAfter(recovery.time())))
+                .filter(seen -> !isPresumedRestored()
+                        || recoveries.stream()
+                                .noneMatch(recovery ->
+                                        recovery.isPresumed() && !seen.time().isAfter(recovery.time())))
                 .toList();
     }
 

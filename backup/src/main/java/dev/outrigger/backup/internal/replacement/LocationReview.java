@@ -3,9 +3,12 @@ package dev.outrigger.backup.internal.replacement;
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests.State;
@@ -27,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -181,28 +185,31 @@ final class LocationReview {
     private void notice(BackupRepository repository, List<BackupEntry> backups) throws IOException {
         List<BackupEntry> foreign = foreign(backups);
         Optional<Sighting> before = data.record().sighting(location);
-        // An unreadable backup may be the node's own, unless the node has made none here.
-        List<IndexEntry> unreadable = data.newData()
-                        .state()
-                        .filter(state -> !state.backedUp() || !state.held().contains(location))
-                        .isPresent()
-                ? indexed.unreadable()
-                : List.of();
-        toRestore = foreign.isEmpty() ? List.of() : choose(repository, foreign);
+        List<IndexEntry> unreadable = olderUnreadable(repository);
         if (foreign.isEmpty() && unreadable.isEmpty()) {
+            toRestore = List.of();
             if (before.isPresent()) {
                 endIfSettled(repository, backups, before.get());
             }
             return;
         }
+        LostBackups lost = LostBackups.read(repository, context.writer(), foreign);
+        toRestore = lost.toRestore(damaged(repository, foreign));
         Optional<Long> hold = before.flatMap(Sighting::hold);
         Sighting sighting = foreign.isEmpty()
-                ? new Sighting(location, unreadable.get(unreadable.size() - 1).id(), Instant.EPOCH, true, hold)
+                ? new Sighting(
+                        location,
+                        unreadable.get(unreadable.size() - 1).id(),
+                        Instant.EPOCH,
+                        true,
+                        NeededTables.NONE,
+                        hold)
                 : new Sighting(
                         location,
                         foreign.get(0).id(),
                         foreign.get(0).time(),
-                        !unreadable.isEmpty() || foreign.stream().anyMatch(data::isOlder),
+                        !unreadable.isEmpty() || hasOlder(foreign, backups),
+                        lost.needed(any -> true),
                         hold);
         data.change(next -> next.sightings.put(location, sighting));
         data.newData().update(state -> state.withClear(location, false));
@@ -219,12 +226,44 @@ final class LocationReview {
         }
     }
 
+    /** An unreadable backup may be the node's own or that of a copy, unless it was there before the node's new data. */
+    private List<IndexEntry> olderUnreadable(BackupRepository repository) throws IOException {
+        Optional<ReplacementState> state = data.newData().state().filter(found -> !found.backedUp() || onlyRead);
+        List<IndexEntry> unreadable = indexed.unreadable();
+        if (state.isEmpty() || unreadable.isEmpty()) {
+            return List.of();
+        }
+        boolean isOlder = !state.get().held().contains(location)
+                || repository
+                        .modifiedAt(new RepositoryFile.ManifestName(
+                                unreadable.get(0).id()))
+                        .filter(state.get().since()::isAfter)
+                        .isPresent();
+        return isOlder ? unreadable : List.of();
+    }
+
+    /** A backup that was begun in sight of one that the data has made without a notice is not older, whatever its clock said. */
+    private boolean hasOlder(List<BackupEntry> foreign, List<BackupEntry> all) {
+        long firstOwn = all.stream()
+                .filter(backup -> !data.isForeign(backup) && !hasDoubt(backup))
+                .mapToLong(BackupEntry::sequence)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return foreign.stream()
+                .anyMatch(backup ->
+                        data.isOlder(backup) && backup.stamp().map(Stamp::seen).orElse(0L) < firstOwn);
+    }
+
+    private static boolean hasDoubt(BackupEntry backup) {
+        return backup.stamp().filter(stamp -> stamp.doubt() != Stamp.Doubt.NONE).isPresent();
+    }
+
     private NavigableSet<Long> openHolds(BackupRepository repository) throws IOException {
         return Holds.read(repository, context.writer()).readLosses().open();
     }
 
-    private List<BackupEntry> choose(BackupRepository repository, List<BackupEntry> foreign) throws IOException {
-        Set<BackupId> damaged = repository
+    private static Set<BackupId> damaged(BackupRepository repository, List<BackupEntry> foreign) throws IOException {
+        return repository
                 .verifications()
                 .of(foreign.stream().map(BackupEntry::id).collect(Collectors.toSet()))
                 .entrySet()
@@ -232,7 +271,6 @@ final class LocationReview {
                 .filter(results -> VerificationName.anyDamaged(results.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        return LostBackups.read(repository, context.writer(), foreign).toRestore(damaged);
     }
 
     /** Ends the notice if its backup was deleted, or another member has adopted it. A backup that is merely absent may come back with its mount. */
@@ -247,7 +285,7 @@ final class LocationReview {
         }
         // If an older member has returned to a cluster that took itself for new, the backups in between may still be
         // empty.
-        if (!(exists && sighting.isOlder())
+        if (!(exists && sighting.isOlder() && backups.stream().anyMatch(LocationReview::hasDoubt))
                 && sighting.hold().isPresent()
                 && openHolds(repository).contains(sighting.hold().get())) {
             // The node that made the deleted backups has placed a hold too, on backups that this data owns.
@@ -275,10 +313,9 @@ final class LocationReview {
         if (adoption.isByRestore()) {
             if (restored.isEmpty()
                     && !LostBackups.read(repository, context.writer(), adopted)
-                            .areBack(
-                                    adoption.restored(), backup -> backup.time().isAfter(adoption.restoredFrom()))) {
-                data.change(
-                        next -> next.adoptions.remove(location, adoption)); // A later backup here has a further table.
+                            .needed(any -> true)
+                            .areBack(adoption.restored(), adoption.wholeAt())) {
+                data.change(next -> next.adoptions.remove(location, adoption)); // A backup here has a further table.
                 return;
             }
             // An earlier hold stays, since the backups that it protects are not known to have the same data.
@@ -286,7 +323,7 @@ final class LocationReview {
                             data.record().sighting(location).flatMap(Sighting::hold).stream(),
                             restored.stream().map(BackupEntry::sequence),
                             adopted.stream()
-                                    .filter(backup -> !backup.time().isAfter(adoption.restoredFrom()))
+                                    .filter(backup -> !hasDoubt(backup))
                                     .limit(1)
                                     .map(BackupEntry::sequence))
                     .flatMapToLong(numbers -> numbers.mapToLong(Long::longValue))
@@ -295,7 +332,7 @@ final class LocationReview {
                 closeHolds(repository, first.getAsLong(), adoption.restored());
             }
         } else if (!onlyRead) {
-            Holds.read(repository, context.writer()).release();
+            release(repository, backups);
         }
         data.change(next -> {
             next.lineage = next.lineage.withAdopted(
@@ -304,6 +341,22 @@ final class LocationReview {
             next.adoptions.remove(location, adoption);
         });
         cluster.exchange();
+    }
+
+    /** A dismissal vouches for this node's data. Later backups of a copy that doubted its own data stay interim ones. */
+    private void release(BackupRepository repository, List<BackupEntry> backups) throws IOException {
+        Holds holds = Holds.read(repository, context.writer());
+        holds.release();
+        Predicate<BackupEntry> isOwn = backup ->
+                data.record().lineage.standing(backup.stamp(), backup.time(), false) == Ownership.Standing.OWN;
+        List<BackupEntry> later = backups.stream()
+                .takeWhile(isOwn.negate())
+                .filter(LocationReview::hasDoubt)
+                .toList();
+        if (!later.isEmpty() && backups.stream().anyMatch(isOwn)) {
+            holds.addInterim(
+                    later.get(later.size() - 1).sequence(), later.get(0).sequence());
+        }
     }
 
     /** Lets the holds from a sequence number on expire with the next backup of their tables. */

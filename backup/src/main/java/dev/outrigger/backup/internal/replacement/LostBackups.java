@@ -48,13 +48,17 @@ final class LostBackups {
         return losses.doubt(backup.sequence(), backup.stamp(), oldest);
     }
 
-    /** Tells whether some tables include all that the lost node last had, as far as some of its backups show. */
-    boolean areBack(Set<TableName> restored, Predicate<BackupEntry> counts) {
+    /** Returns the tables that the lost node last had, as far as some of its backups show. */
+    NeededTables needed(Predicate<BackupEntry> counts) {
         List<BackupEntry> real = newestFirst.stream()
                 .filter(counts)
                 .filter(backup -> doubt(backup) != Doubt.NEW_DATA)
                 .toList();
-        return lastTables(real).missingIn(restored).isEmpty();
+        return real.isEmpty()
+                ? NeededTables.NONE
+                : new NeededTables(
+                        Set.copyOf(lastTables(real).missingIn(Set.of())),
+                        real.get(0).time());
     }
 
     private LastTables lastTables(List<BackupEntry> backups) {

@@ -4,9 +4,11 @@ import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.replacement.Recovery.Status;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.retention.DroppedTables;
 import dev.outrigger.backup.internal.retention.Holds;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -36,6 +38,9 @@ final class Recoveries {
     /** Where this process has looked in vain for a backup that the tool has restored. */
     private final Map<BackupId, Set<Location>> absent = new ConcurrentHashMap<>();
 
+    /** The locations whose sighting is known. */
+    private final Set<Location> reviewed = ConcurrentHashMap.newKeySet();
+
     Recoveries(PresentData data, WriterName writer, Set<Location> locations, Predicate<Location> onlyRead) {
         this.data = data;
         this.writer = writer;
@@ -45,6 +50,7 @@ final class Recoveries {
 
     /** Judges the restores from a location, and returns the backups whose restore has been complete and adopts others. */
     List<BackupEntry> judge(BackupRepository repository) throws IOException {
+        reviewed.add(repository.location());
         Map<Recovery, BackupEntry> restored = find(repository);
         if (restored.isEmpty()) {
             return List.of();
@@ -54,32 +60,49 @@ final class Recoveries {
                 ? Holds.read(repository, writer).readLosses().open()
                 : new TreeSet<>();
         Predicate<BackupEntry> isLost = backup -> data.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
-        RestoreVerdict verdict = RestoreVerdict.of(repository, writer, restored, isLost);
+        RestoreVerdict verdict = RestoreVerdict.of(repository, writer, restored, isLost, data.record());
+        Predicate<Recovery> isReal = each ->
+                restored.containsKey(each) ? verdict.real().contains(restored.get(each)) : each.status() == Status.REAL;
 
-        if (!verdict.adopting().isEmpty()) {
-            Instant from = verdict.adopting().stream()
-                    .map(BackupEntry::time)
-                    .max(Comparator.naturalOrder())
-                    .orElseThrow();
-            Instant until = Stream.concat(
-                            Stream.of(from), restored.keySet().stream().map(Recovery::time))
-                    .max(Comparator.naturalOrder())
-                    .orElseThrow();
-            data.change(next -> locations.forEach(
-                    location -> next.adoptions.put(location, new Adoption(location, until, verdict.tables(), from))));
-        }
-        if (verdict.endsWait()) {
+        boolean adopts = verdict.isComplete() && adopt(repository.location(), verdict.real(), isReal);
+        if (adopts || verdict.isReplaced()) {
             data.newData().end();
         }
-        Predicate<BackupEntry> mayCountLater = backup -> verdict.adopting().isEmpty()
-                && (backup.writer().equals(Optional.of(writer))
-                        ? isLost.test(backup)
-                        : data.newData().state().isPresent());
+        Predicate<BackupEntry> mayCountLater = backup -> backup.writer().equals(Optional.of(writer))
+                ? isLost.test(backup)
+                : data.newData().state().isPresent();
         data.change(next -> {
-            next.recoveries.removeIf(each -> restored.containsKey(each) && !mayCountLater.test(restored.get(each)));
-            next.recoveries.replaceAll(each -> restored.containsKey(each) ? each.foundAt(repository.location()) : each);
+            next.recoveries.removeIf(each -> (adopts && isReal.test(each))
+                    || (restored.containsKey(each) && !mayCountLater.test(restored.get(each))));
+            next.recoveries.replaceAll(each -> restored.containsKey(each)
+                    ? each.with(Optional.of(repository.location()), isReal.test(each) ? Status.REAL : Status.OTHER)
+                    : each);
         });
-        return verdict.adopting();
+        return adopts ? verdict.real() : List.of();
+    }
+
+    /** Makes an adoption due at all locations, unless another one shows that a table is still missing, or may yet show it. */
+    private boolean adopt(Location source, List<BackupEntry> real, Predicate<Recovery> isReal) {
+        DataRecord record = data.record();
+        Set<TableName> back = record.restoredTables(isReal);
+        Instant wholeAt = latest(real.stream().filter(BackupEntry::hasAllTables).map(BackupEntry::time));
+        if (back.isEmpty()
+                || !(reviewed.containsAll(locations) || real.stream().anyMatch(RestoreVerdict::mayHaveAllTables))
+                || !record.sightings.values().stream()
+                        .allMatch(seen ->
+                                seen.location().equals(source) || seen.needed().areBack(back, wholeAt))) {
+            return false;
+        }
+        Instant until = latest(Stream.concat(
+                real.stream().map(BackupEntry::time),
+                record.recoveries.stream().filter(isReal).map(Recovery::time)));
+        data.change(next -> locations.forEach(
+                location -> next.adoptions.put(location, new Adoption(location, until, back, wholeAt))));
+        return true;
+    }
+
+    private static Instant latest(Stream<Instant> times) {
+        return times.max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     }
 
     private Map<Recovery, BackupEntry> find(BackupRepository repository) throws IOException {
@@ -104,14 +127,16 @@ final class Recoveries {
                 .filter(found -> recovery.backupTime().map(found.time()::equals).orElse(true));
         if (backup.isPresent() && recovery.location().isEmpty()) {
             withdrawDrops(repository, recovery);
-        } else if (backup.isEmpty()) {
+        } else if (backup.isEmpty() && recovery.isPresumed()) {
             Set<Location> searched = absent.computeIfAbsent(recovery.backup(), first -> ConcurrentHashMap.newKeySet());
             searched.add(repository.location());
-            if (recovery.location().isPresent() || searched.containsAll(locations)) {
-                if (recovery.isPresumed()) {
-                    data.newData().end(); // The tool has used a location that the node does not know.
+            if (searched.containsAll(locations)) {
+                // The tool has used a location that the node does not know, or that is not mounted yet.
+                if (data.record().isPresumedRestored()) {
+                    data.newData().end();
                 }
-                data.change(next -> next.recoveries.remove(recovery));
+                data.change(next -> next.recoveries.replaceAll(
+                        each -> each.equals(recovery) ? each.with(Optional.empty(), Status.OTHER) : each));
             }
         }
         return backup;

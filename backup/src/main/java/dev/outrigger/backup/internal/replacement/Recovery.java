@@ -6,6 +6,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,8 +18,6 @@ import java.util.stream.Collectors;
  * @param backupTime tells the tool's backup from one with the same id at another location
  * @param tables without those that a later restore has replaced
  * @param time of the restore
- * @param isPresumed whether the tool has restored a whole backup that the node has not found yet. Until then, the restore counts as
- *     complete, so that an outage of the store keeps no restored node unready
  */
 record Recovery(
         BackupId backup,
@@ -26,16 +25,32 @@ record Recovery(
         Optional<Instant> backupTime,
         Set<TableName> tables,
         Instant time,
-        boolean isPresumed) {
+        Status status) {
 
-    Recovery foundAt(Location found) {
-        return new Recovery(backup, Optional.of(found), backupTime, tables, time, false);
+    enum Status {
+        /**
+         * The tool has restored a whole backup that the node has not found yet. Until then the restore counts as complete, so that an outage
+         * of the store keeps no restored node unready.
+         */
+        PRESUMED,
+        /** The tables have the data of the lost node. */
+        REAL,
+        /** That is unknown, or they have other data. */
+        OTHER
+    }
+
+    boolean isPresumed() {
+        return status == Status.PRESUMED;
+    }
+
+    Recovery with(Optional<Location> found, Status next) {
+        return new Recovery(backup, found, backupTime, tables, time, next);
     }
 
     Recovery without(Set<TableName> replaced) {
         Set<TableName> left =
                 tables.stream().filter(table -> !replaced.contains(table)).collect(Collectors.toUnmodifiableSet());
-        return new Recovery(backup, location, backupTime, left, time, isPresumed);
+        return new Recovery(backup, location, backupTime, left, time, status);
     }
 
     void write(JsonWriter json) {
@@ -44,7 +59,7 @@ record Recovery(
                 .field("backup_time", backupTime.map(Instant::toString).orElse(null))
                 .strings("tables", JsonSets.sorted(tables))
                 .field("time", time)
-                .field("presumed", isPresumed);
+                .field("status", status.name().toLowerCase(Locale.ROOT));
     }
 
     static Recovery read(JsonObject json) {
@@ -54,6 +69,6 @@ record Recovery(
                 json.optionalString("backup_time").map(Instant::parse),
                 JsonSets.parse(json, "tables", TableName::new),
                 Instant.parse(json.string("time")),
-                json.optionalBoolean("presumed").orElse(false));
+                Status.valueOf(json.string("status").toUpperCase(Locale.ROOT)));
     }
 }

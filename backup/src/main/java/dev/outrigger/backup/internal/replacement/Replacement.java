@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Instant;
@@ -144,9 +145,18 @@ public final class Replacement {
     public void beforeRule(BackupRepository repository) throws IOException {
         DataRecord record = data.record();
         if (record.adoption(repository.location()).isPresent() || !record.recoveries.isEmpty()) {
-            review(repository, false);
+            try {
+                review(repository, false);
+            } catch (StoreFullException e) {
+                LOG.debug("The foreign backups at {} stay until the cleanup has made room", repository.location(), e);
+            }
         }
         cluster.share();
+    }
+
+    /** Called when this member writes shards for another one, whose stamp must outlast a plan store in memory. Does not block. */
+    public void backupOfOtherMember() {
+        cluster.shareSoon();
     }
 
     /** Called when a rule has met a foreign backup. */
@@ -191,7 +201,8 @@ public final class Replacement {
     public void restored(String location, BackupId backup, List<TableName> tables) {
         Location source = Location.parse(location);
         Set<TableName> back = restoredByAllMembers(new ReplacementState.Restored(source, backup, Set.copyOf(tables)));
-        data.change(next -> next.add(new Recovery(backup, Optional.of(source), Optional.empty(), back, now(), false)));
+        data.change(next -> next.add(
+                new Recovery(backup, Optional.of(source), Optional.empty(), back, now(), Recovery.Status.OTHER)));
         try (BackupRepository repository = repositories.open(source)) {
             if (!reviews.containsKey(source)) {
                 recoveries.judge(repository);

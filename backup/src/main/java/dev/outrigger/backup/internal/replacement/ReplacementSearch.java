@@ -140,7 +140,7 @@ public final class ReplacementSearch {
     public synchronized void startIfDue() {
         for (Search search : searches) {
             if (!closed
-                    && (search.hasNote() || search.isListingDue())
+                    && (search.hasNote() || replacement.cluster().isDue() || search.isListingDue())
                     && search.thread.filter(Thread::isAlive).isEmpty()
                     && now() - search.nextRun >= 0) {
                 Thread thread = new Thread(search, "outrigger-backup-search");
@@ -262,7 +262,8 @@ public final class ReplacementSearch {
             if (older.own().isPresent() && data.record().sighting(location).isEmpty()) {
                 BackupEntry own = older.own().get();
                 data.change(next -> next.sightings.putIfAbsent(
-                        location, new Sighting(location, own.id(), own.time(), true, Optional.empty())));
+                        location,
+                        new Sighting(location, own.id(), own.time(), true, NeededTables.NONE, Optional.empty())));
                 replacement.review(repository, false);
             }
             found = Optional.of(older);

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.replacement;
 
 import dev.outrigger.backup.internal.catalog.BackupEntry;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.manifest.Stamp.Doubt;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -17,11 +18,11 @@ import java.util.stream.Collectors;
 /**
  * What the restores from one location have achieved. The same rule judges those of the node and those of the backup tool.
  *
- * @param endsWait whether all tables of some node are back, from backups that are not suspected to be empty
- * @param adopting the backups of the node's own writer from which all tables are back; none if the restores adopt nothing
- * @param tables that have come from these
+ * @param isComplete whether every table that the lost node last had is back from its own backups, as far as this location shows
+ * @param isReplaced whether all tables of some other data are back, which is not suspected to be empty. That ends a wait, and adopts nothing
+ * @param real the restored backups that have the data of the lost node
  */
-record RestoreVerdict(boolean endsWait, List<BackupEntry> adopting, Set<TableName> tables) {
+record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> real) {
 
     /**
      * Judges restores.
@@ -33,12 +34,17 @@ record RestoreVerdict(boolean endsWait, List<BackupEntry> adopting, Set<TableNam
             BackupRepository repository,
             WriterName own,
             Map<Recovery, BackupEntry> restored,
-            Predicate<BackupEntry> isLost)
+            Predicate<BackupEntry> isLost,
+            DataRecord record)
             throws IOException {
-        boolean endsWait = false;
+        Set<TableName> elsewhere =
+                record.restoredTables(each -> each.status() == Recovery.Status.REAL && !restored.containsKey(each));
+        boolean isComplete = false;
+        boolean isReplaced = false;
+        List<BackupEntry> real = List.of();
         for (Map.Entry<Recovery, BackupEntry> each : restored.entrySet()) {
             // A backup of the first release names no writer, so nothing tells what else its node had.
-            endsWait |= each.getValue().writer().isEmpty()
+            isReplaced |= each.getValue().writer().isEmpty()
                     && each.getKey().tables().containsAll(each.getValue().tables());
         }
         for (WriterName writer : restored.values().stream()
@@ -61,17 +67,30 @@ record RestoreVerdict(boolean endsWait, List<BackupEntry> adopting, Set<TableNam
             all.addAll(sources);
             LostBackups lost = LostBackups.read(repository, writer, all);
 
-            List<BackupEntry> real = sources.stream()
-                    .filter(backup -> lost.doubt(backup) == Doubt.NONE)
-                    .toList();
-            Set<TableName> back = tablesFrom(restored, real::contains);
-            if (writer.equals(own) && !real.isEmpty() && lost.areBack(back, shown)) {
-                return new RestoreVerdict(true, real, back);
+            Set<TableName> needed = lost.needed(shown).tables();
+            if (writer.equals(own)) {
+                real = sources.stream()
+                        .filter(backup -> lost.doubt(backup) == Doubt.NONE)
+                        .toList();
+                Set<TableName> back = tablesFrom(restored, real::contains);
+                isComplete = !real.isEmpty()
+                        && needed.stream().allMatch(table -> back.contains(table) || elsewhere.contains(table));
             }
-            Set<TableName> notEmpty = tablesFrom(restored, counts.and(backup -> lost.doubt(backup) != Doubt.NEW_DATA));
-            endsWait |= !notEmpty.isEmpty() && lost.areBack(notEmpty, shown);
+            List<BackupEntry> notEmpty = sources.stream()
+                    .filter(backup -> lost.doubt(backup) != Doubt.NEW_DATA)
+                    .toList();
+            Set<TableName> present = tablesFrom(restored, notEmpty::contains);
+            // Backups of some tables may be all that a location has of their node.
+            boolean isAll =
+                    notEmpty.stream().anyMatch(RestoreVerdict::mayHaveAllTables) || record.isAllThatIsNeeded(present);
+            isReplaced |= !real.containsAll(notEmpty) && isAll && present.containsAll(needed);
         }
-        return new RestoreVerdict(endsWait, List.of(), Set.of());
+        return new RestoreVerdict(isComplete, isReplaced, real);
+    }
+
+    /** A requested backup without a stamp does not tell. */
+    static boolean mayHaveAllTables(BackupEntry backup) {
+        return backup.stamp().map(Stamp::ofAllTables).orElse(true);
     }
 
     private static Set<TableName> tablesFrom(Map<Recovery, BackupEntry> restored, Predicate<BackupEntry> backups) {

@@ -33,6 +33,7 @@ public final class SharedLineage {
     private final PresentData data;
     private final OtherMembers members;
     private final Optional<PlanStore> plans;
+    private volatile boolean isDue;
 
     /** @param since when the cluster started with new data, unless it has been restored since */
     private record Shared(Optional<Instant> since, Lineage lineage) {
@@ -67,9 +68,19 @@ public final class SharedLineage {
 
     /** Does the same, but asks the members only if the plan store does not show that they have the same data. */
     void share() throws IOException {
+        isDue = false;
         if (plans.isPresent() && !merge(plans.get(), false)) {
             exchange();
         }
+    }
+
+    /** Asks the background search to {@link #share}. */
+    void shareSoon() {
+        isDue = true;
+    }
+
+    boolean isDue() {
+        return isDue;
     }
 
     /** A member that joins a cluster has no new data, since it gets that of the others. Returns false if none has answered. */
@@ -80,15 +91,37 @@ public final class SharedLineage {
         }
         OtherMembers.Answers answers = members.ask();
         data.newData().update(own -> answers.states().stream().reduce(own, ReplacementState::merge));
-        if (answers.established() || !since().equals(before)) {
-            Lineage older =
-                    Lineage.from(since().filter(any -> !answers.established()).orElse(Instant.EPOCH));
-            data.change(next -> next.lineage = next.lineage.merge(older));
+        since().filter(before.get()::isAfter)
+                .ifPresent(earlier -> data.change(next -> {
+                    next.lineage = next.lineage.merge(Lineage.from(earlier));
+                    if (next.lastOlder.isBefore(before.get())) { // Otherwise it makes up for a clock that is behind.
+                        next.lastOlder = Instant.EPOCH;
+                    }
+                }));
+        return answers.established() ? join() : !answers.unknown();
+    }
+
+    /** Takes over the lineage of a cluster that has its data. Members of earlier releases share none, and own all backups without a stamp. */
+    private boolean join() throws IOException {
+        Lineage shared;
+        try {
+            shared = plans.orElseThrow()
+                    .read(NAME)
+                    .flatMap(Shared::decode)
+                    .map(Shared::lineage)
+                    .orElse(Lineage.from(Instant.EPOCH));
+        } catch (IOException | RuntimeException e) {
+            return failed(e);
         }
-        if (answers.established()) {
-            data.newData().end();
-        }
-        return !answers.unknown();
+        data.change(next -> next.lineage = next.lineage.merge(shared));
+        data.newData().end();
+        return true;
+    }
+
+    private static boolean failed(Exception cause) throws InterruptedIOException {
+        Interrupts.throwIfInterrupted(cause);
+        LOG.debug("The members cannot share the list of their backups now", cause);
+        return false;
     }
 
     private Optional<Instant> since() {
@@ -115,8 +148,7 @@ public final class SharedLineage {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            Interrupts.throwIfInterrupted(e);
-            LOG.debug("The members cannot share the list of their backups now", e);
+            return failed(e);
         }
         return false;
     }

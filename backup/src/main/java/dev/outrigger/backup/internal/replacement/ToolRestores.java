@@ -174,7 +174,7 @@ public final class ToolRestores {
                         Collections.max(List.of(
                                 restore.backupTime(),
                                 restore.time().or(state::learnedAt).orElse(Instant.EPOCH))),
-                        restore.isWhole()))
+                        restore.isWhole() ? Recovery.Status.PRESUMED : Recovery.Status.OTHER))
                 .toList();
     }
 

@@ -141,6 +141,11 @@ public final class Holds {
         }
     }
 
+    /** Records that the backups from one sequence number to another are interim ones. */
+    public void addInterim(long first, long last) throws IOException {
+        write(new InterimName(writer.encoded(), first - 1, last));
+    }
+
     private void write(InterimName interim) throws IOException {
         repository
                 .records()

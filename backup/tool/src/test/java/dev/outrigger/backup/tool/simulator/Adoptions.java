@@ -14,7 +14,20 @@ record Adoptions(World world) {
         adopted.stream().filter(backup -> !volume.mayOwn.contains(backup)).forEach(volume.dismissed::add);
         allow(volume, adopted);
         require(volume, adopted);
-        world.backups.forEach(backup -> backup.rivals.clear());
+        world.backups.stream()
+                .filter(backup -> !isLaterOfACopy(volume, backup))
+                .forEach(backup -> backup.rivals.clear());
+    }
+
+    /** A dismissal does not vouch for such a backup. */
+    private boolean isLaterOfACopy(Volume volume, Backup backup) {
+        List<Backup> own = visible().stream()
+                .filter(other -> other.isBeside(backup) && !volume.dismissed.contains(other))
+                .toList();
+        return backup.hasStamp
+                && volume.dismissed.contains(backup)
+                && own.stream().anyMatch(volume.made::contains)
+                && own.stream().allMatch(other -> other.sequence < backup.sequence);
     }
 
     void restored(Volume volume, Backup backup, Set<String> tables) {
@@ -69,7 +82,8 @@ record Adoptions(World world) {
 
     private Set<String> neededBeside(Backup backup, Predicate<Backup> counts) {
         return world.backups.stream()
-                .filter(other -> other.equals(backup) || (other.exists && other.isBeside(backup) && counts.test(other)))
+                .filter(other -> other.equals(backup)
+                        || (other.isVisible() && other.writer.equals(backup.writer) && counts.test(other)))
                 .flatMap(other -> other.tables.keySet().stream())
                 .collect(Collectors.toCollection(HashSet::new));
     }

@@ -58,7 +58,7 @@ record Rules(World world) {
         List<Backup> changed = world.changedBackups();
         List<Backup> made = changed.stream().filter(backup -> backup.exists).toList();
         made.forEach(backup -> Stream.of(maker(backup).volume)
-                .flatMap(volume -> Stream.of(volume.owned, volume.mayOwn, volume.madeSinceAdoption))
+                .flatMap(volume -> Stream.of(volume.owned, volume.mayOwn, volume.made, volume.madeSinceAdoption))
                 .forEach(known -> known.add(backup)));
         world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
         made.forEach(this::checkMade);
@@ -196,8 +196,10 @@ record Rules(World world) {
     private void checkOverdue(Node node) {
         for (Task job : node.unfinishedBackups()) {
             // No backup has succeeded at the next planned time. Only the first start after it grants another day.
-            Instant planned = Collections.max(List.of(job.createdAt(), node.volume.pausedAt)).plus(DAY);
-            Instant since = Optional.ofNullable(node.volume.starts.higher(planned)).orElse(planned);
+            Instant planned = Collections.max(List.of(job.createdAt(), node.volume.pausedAt))
+                    .plus(DAY);
+            Instant since =
+                    Optional.ofNullable(node.volume.starts.higher(planned)).orElse(planned);
             require(
                     node.running.waitsForRestore()
                             || since.plus(DAY).plus(SEARCH).isAfter(world.clock.instant())

@@ -1,18 +1,18 @@
 package dev.outrigger.backup.tool.simulator;
 
-import java.util.NavigableSet;
-import java.time.Instant;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +32,7 @@ final class Volume {
     /** These, and the backups that the rules allow it to adopt. */
     final Set<Backup> mayOwn = new HashSet<>();
 
+    final Set<Backup> made = new HashSet<>();
     final Set<Backup> dismissed = new HashSet<>();
     final Set<Backup> madeSinceAdoption = new HashSet<>();
 
@@ -83,7 +84,7 @@ final class Volume {
 
     /** Notes that the data or the state directory is gone. */
     void becomeNew(Collection<Backup> existing) {
-        Stream.of(owned, mayOwn, dismissed, madeSinceAdoption, older).forEach(Set::clear);
+        Stream.of(owned, mayOwn, made, dismissed, madeSinceAdoption, older).forEach(Set::clear);
         Stream.of(sources, restores, promised).forEach(Map::clear);
         older.addAll(existing);
         needsRestore = true;
@@ -103,6 +104,7 @@ final class Volume {
         copy.tables.retainAll(tables);
         copy.owned.addAll(owned);
         copy.mayOwn.addAll(mayOwn);
+        copy.made.addAll(made);
         copy.dismissed.addAll(dismissed);
         copy.madeSinceAdoption.addAll(madeSinceAdoption);
         copy.older.addAll(older);
