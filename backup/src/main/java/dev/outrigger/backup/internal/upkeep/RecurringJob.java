@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * A job of the upkeep that recurs at one location. Tells from the records of jobs whether it keeps failing, so a restart changes nothing.
- * That often shows long before the job is {@linkplain JobDeadlines overdue}, and retention has no deadline.
+ * That often shows long before the job is overdue, and retention has no deadline.
  *
  * @param name for people
  * @param failures how many in a row are a stoppage
