@@ -167,7 +167,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
         this.startedByHost = settings.startedByHost;
         this.closedTables = new ClosedTablesCheck(settings.source, settings.target);
-        this.waitingBackups = new WaitingBackups(settings.target);
+        this.waitingBackups = new WaitingBackups(settings.target, settings.nanoTime::getAsLong);
         this.policies = settings.policies;
         this.roots = Set.copyOf(settings.roots);
         this.latest = new LatestBackups(policies, settings.clock, this::jobs);
@@ -179,6 +179,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.queue = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
                 .keep(jobs -> UpkeepCheck.jobsToKeep(policies, jobs))
                 .workers(WORKERS + hostWorkers + chosen.workers())
+                .locations(JobContexts::locationOf)
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
         this.services =
@@ -338,6 +339,7 @@ public final class Backups implements Extension, AutoCloseable {
     private List<Route> routes(SidecarContext sidecar) {
         names = LibraryContext.namesIn(sidecar);
         LibraryContext.watchIn(sidecar, queue.pauses());
+        services.repositories().checks().relieve(sidecar::lane);
         // Not in a start hook: requests and the hooks of the host may come before that.
         compareSettings(LibraryContext.backupSettingsOf(sidecar));
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);

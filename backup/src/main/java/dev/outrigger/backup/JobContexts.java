@@ -19,9 +19,13 @@ import dev.outrigger.backup.internal.replacement.Replacement;
 import dev.outrigger.backup.internal.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.json.JsonReader;
 import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.task.Task;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -56,7 +60,8 @@ final class JobContexts {
                 settings.keys.encryption(),
                 legacyDamage::store,
                 settings.nodeId,
-                settings.s3InUse().unconditionalAllowed());
+                settings.s3InUse().unconditionalAllowed(),
+                new StoreChecks(settings.nanoTime));
         RestoreContext restore = new RestoreContext(
                 settings.product.name(),
                 settings.target,
@@ -85,6 +90,14 @@ final class JobContexts {
                         backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
                 settings.bytesPerSecond.isPresent(),
                 settings.nanoTime);
+    }
+
+    /** Returns the location of a job that uses a store. Each restore counts as one, since no two have the same table. */
+    static String locationOf(Task job) {
+        return job.type().equals(RestoreTask.TYPE)
+                ? job.payload()
+                : JsonReader.object(job.payload().getBytes(StandardCharsets.UTF_8))
+                        .string("location");
     }
 
     private static BackupContext backupContext(BackupsBuilder settings, Supplier<LibraryNames> names) {

@@ -246,7 +246,7 @@ class ShortOutageTest {
         node.clock.advance(Duration.ofSeconds(1));
 
         node.await(second, "completed");
-        assertThat(node.job(first).string("state")).isEqualTo("pending");
+        assertThat(Outage.isWaiting(node.job(first))).isTrue();
     }
 
     @Test

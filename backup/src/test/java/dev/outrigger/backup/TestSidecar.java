@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,6 +43,7 @@ final class TestSidecar implements Registrar, LibraryContext {
     final List<ReadinessGate> gates = new ArrayList<>();
     final List<MetricsSource> sources = new ArrayList<>();
     final Map<String, Supplier<String>> statusLines = new HashMap<>();
+    final AtomicInteger spareThreads = new AtomicInteger();
     final List<Route> hostRoutes = new ArrayList<>();
     private final LibraryNames names = new LibraryNames(adminPrefix());
     private final List<Function<? super SidecarContext, ? extends List<Route>>> routes = new ArrayList<>();
@@ -257,10 +259,14 @@ final class TestSidecar implements Registrar, LibraryContext {
             }
 
             @Override
-            public void addSpareThread() {}
+            public void addSpareThread() {
+                spareThreads.incrementAndGet();
+            }
 
             @Override
-            public void removeSpareThread() {}
+            public void removeSpareThread() {
+                spareThreads.decrementAndGet();
+            }
         };
     }
 }

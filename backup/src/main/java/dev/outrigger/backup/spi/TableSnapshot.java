@@ -19,7 +19,7 @@ public interface TableSnapshot extends AutoCloseable {
      * Returns how many bytes of disk space the snapshot uses that the table does not. A backup that waits for its store
      * closes snapshots that hold too much. Space that several snapshots share counts for each of them. Empty if this is
      * unknown; the backup then assumes the length of all files. While a backup waits, this method is called repeatedly,
-     * by any of its threads, and files of the snapshot may be open.
+     * by any thread of a job, and files of the snapshot may be open.
      *
      * @throws IOException if the file system fails
      */

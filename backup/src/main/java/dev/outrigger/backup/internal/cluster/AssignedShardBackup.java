@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.cluster;
 import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.SnapshotSpace;
 import dev.outrigger.backup.internal.create.BackupConflictException;
-import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ListedShard;
 import dev.outrigger.backup.internal.create.ShardBackup;
 import dev.outrigger.backup.internal.create.WrittenObjects;
@@ -17,7 +17,6 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -30,6 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
 
 /**
  * Writes the shards that the coordinator of a backup has requested from this member, from one snapshot. Uses the shards again that
@@ -50,11 +50,6 @@ public final class AssignedShardBackup {
     /** What is at the location, by the ids of the shards. Several threads add to it. */
     private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
 
-    private volatile Optional<TableSnapshot> open = Optional.empty();
-
-    /** The length of the shards in the snapshot that were requested, once they are listed. */
-    private volatile long listedBytes;
-
     /** @param earlier shards that need not be written */
     public AssignedShardBackup(
             BackupContext context,
@@ -72,6 +67,11 @@ public final class AssignedShardBackup {
         this.fence = new LockFence(repository, request, lock);
     }
 
+    /** Writes the shards of a backup that has the disk to itself. */
+    public ShardBackupResult run() throws Exception {
+        return run(SnapshotSpace.unlimited());
+    }
+
     /**
      * Writes the shards.
      *
@@ -81,24 +81,24 @@ public final class AssignedShardBackup {
      * @throws dev.outrigger.backup.store.StoreException if the store fails, or a file exists already
      * @throws Exception if the host fails
      */
-    public ShardBackupResult run() throws Exception {
+    public ShardBackupResult run(SnapshotSpace.Share space) throws Exception {
         fence.requireLocked();
+        space.awaitRoom();
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Optional<TableSnapshot> snapshot =
                 JobPauses.callHost(context.source(), () -> context.source().snapshot(request.table()));
         if (snapshot.isEmpty()) {
             return new ShardBackupResult(TableDescription.NONE, List.of(), request.shards());
         }
-        open = snapshot;
         try {
-            return write(snapshot.get(), now);
+            space.add(snapshot.get(), 0);
+            return write(snapshot.get(), now, bytes -> space.add(snapshot.get(), bytes));
         } finally {
-            open = Optional.empty();
-            BackupSnapshots.close(snapshot.get());
+            space.close(snapshot.get());
         }
     }
 
-    private ShardBackupResult write(TableSnapshot snapshot, Instant takenAt) throws Exception {
+    private ShardBackupResult write(TableSnapshot snapshot, Instant takenAt, LongConsumer listed) throws Exception {
         List<ShardSnapshot> led = ListedShard.sorted(
                 request.table(),
                 snapshot.shards().stream()
@@ -106,15 +106,9 @@ public final class AssignedShardBackup {
                                 request.shards().contains(shard.description().id())));
         Set<Integer> notLed = new TreeSet<>(request.shards());
         led.forEach(shard -> notLed.remove(shard.description().id()));
-        archive(led, takenAt);
+        archive(led, takenAt, listed);
         return new ShardBackupResult(
                 snapshot.description(), written(), List.copyOf(notLed), true, readBytes.sum(), explanations);
-    }
-
-    /** Returns how much disk space the snapshot uses beside the table. A thread that the job waits for may call this too. */
-    long exclusiveBytes() throws IOException {
-        Optional<TableSnapshot> snapshot = open;
-        return snapshot.isEmpty() ? 0 : snapshot.get().exclusiveBytes().orElse(listedBytes);
     }
 
     /** Returns the shards that are at the location, also after a failure. */
@@ -122,7 +116,7 @@ public final class AssignedShardBackup {
         return List.copyOf(new TreeMap<>(written).values());
     }
 
-    private void archive(List<ShardSnapshot> led, Instant takenAt) throws Exception {
+    private void archive(List<ShardSnapshot> led, Instant takenAt, LongConsumer listed) throws Exception {
         List<ShardSnapshot> shards = new ArrayList<>();
         for (ShardSnapshot shard : led) {
             Optional<WrittenShard> kept = earlier.find(
@@ -134,7 +128,7 @@ public final class AssignedShardBackup {
                 + written.values().stream()
                         .mapToLong(shard -> shard.entry().rawBytes())
                         .sum();
-        listedBytes = all;
+        listed.accept(all);
         control.total(all, led.size());
         control.phase("table " + request.table(), all, led.size());
         // The coordinator has written the member file before its first request.

@@ -32,6 +32,9 @@ final class ShardBackupHandler {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
+    /** Short, or the coordinator would take a member whose store hangs for dead. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
+
     private final Repositories repositories;
     private final TaskQueue queue;
     private final InstantSource clock;
@@ -85,19 +88,29 @@ final class ShardBackupHandler {
     }
 
     private void requireLocked(ShardBackupRequest request) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = repositories.open(request.location())) {
-            if (request.rehearsal()) {
-                repository.files().requireKey(request.recipients());
-                return;
-            }
-            repositories.capabilities(repository);
-            new LockFence(repository, request, lastLock).requireLocked();
-        } catch (BackupConflictException e) {
-            throw new RejectedRequestException(Reason.CONFLICT, String.valueOf(e.getMessage()));
+        try {
+            repositories.ask(Repositories.parseLocation(request.location()), CHECK_TIMEOUT, repository -> {
+                requireLocked(request, repository);
+                return true;
+            });
         } catch (StoreException e) {
             // The job checks the lock again. Its failure tells the coordinator more than a status, which a proxy may
             // send too.
             LOG.debug("The lock of backup {} cannot be checked now", request.backup(), e);
+        }
+    }
+
+    private void requireLocked(ShardBackupRequest request, BackupRepository repository)
+            throws IOException, RejectedRequestException {
+        if (request.rehearsal()) {
+            repository.files().requireKey(request.recipients());
+            return;
+        }
+        repositories.capabilities(repository);
+        try {
+            new LockFence(repository, request, lastLock).requireLocked();
+        } catch (BackupConflictException e) {
+            throw new RejectedRequestException(Reason.CONFLICT, String.valueOf(e.getMessage()));
         }
     }
 

@@ -4,11 +4,11 @@ import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.SnapshotSpace;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.http.JobTree;
 import dev.outrigger.backup.internal.jobs.JobAttempt;
 import dev.outrigger.backup.internal.jobs.JobServices;
-import dev.outrigger.backup.internal.jobs.SnapshotSpace;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -43,11 +43,14 @@ public final class ShardTask implements TaskHandler {
     private final JobServices services;
     private final ShardBackupHandler shardHandler;
     private final MemberRehearsal rehearsal;
+    private final SnapshotSpace space;
 
     ShardTask(JobServices services, ShardBackupHandler shardHandler, MemberRehearsal rehearsal) {
         this.services = services;
         this.shardHandler = shardHandler;
         this.rehearsal = rehearsal;
+        this.space = new SnapshotSpace(
+                services.restore().target()::usableBytes, services.backup().ticker());
     }
 
     static String typeOf(ShardBackupRequest request) {
@@ -97,13 +100,15 @@ public final class ShardTask implements TaskHandler {
         ReusableShards earlier = ReusableShards.of(services.queue().tasks(TYPE), request);
         AssignedShardBackup backup = new AssignedShardBackup(
                 services.backup(), request, repository, control, earlier, shardHandler.lastLock());
-        Retries.Condition limit = new SnapshotSpace(services.restore().target())
-                .limit(context.task().id(), control, backup::exclusiveBytes);
+        SnapshotSpace.Share share = space.newShare(() -> {});
+        Retries.Condition limit = share.begin(context.task().id(), control);
         try (limit) {
-            return backup.run();
+            return backup.run(share);
         } catch (Exception e) {
             save(context, request, backup.written());
             throw e;
+        } finally {
+            share.leave();
         }
     }
 

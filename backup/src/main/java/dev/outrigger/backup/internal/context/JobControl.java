@@ -45,6 +45,21 @@ public interface JobControl {
         return Retries.NONE;
     }
 
+    /** Returns what knows whether the job only waits. */
+    default StoreWatch watch() {
+        return StoreWatch.NONE;
+    }
+
+    /**
+     * Waits while another job of this type works, which has begun while this one waited for its store. Called before each transfer.
+     *
+     * @throws JobStoppedException if the job must stop
+     */
+    default void awaitSlot() {
+        throwIfStopped();
+        watch().awaitSlot(this);
+    }
+
     /** Writes a line to the job's log. */
     default void log(String line) {}
 

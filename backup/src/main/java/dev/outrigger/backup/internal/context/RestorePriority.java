@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,15 +15,16 @@ public final class RestorePriority {
     /** To remove a large table takes some seconds. A host that is opening one can take longer, and cannot be interrupted. */
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private int restores; // guarded by this
+    private final List<StoreWatch> restores = new ArrayList<>(); // guarded by this
     private int rehearsals; // guarded by this
 
     public synchronized void restoreBegins() {
-        restores++;
+        restores.add(StoreWatch.current());
     }
 
+    /** Called by the thread that has begun the restore. */
     public synchronized void restoreEnds() {
-        restores--;
+        restores.remove(StoreWatch.current());
         notifyAll();
     }
 
@@ -41,9 +44,16 @@ public final class RestorePriority {
         return rehearsals > 0;
     }
 
+    /** Stops a rehearsal that lacks space while a waiting restore or another rehearsal has files on this node. */
+    public synchronized void throwIfSpaceIsShared() {
+        if (rehearsals > 1 || !restores.isEmpty()) {
+            throw new JobStoppedException(Reason.RESTORING);
+        }
+    }
+
     /** Stops a rehearsal if a restore needs the node. */
     public synchronized void throwIfRestoring() {
-        if (restores > 0) {
+        if (!isFree()) {
             throw new JobStoppedException(Reason.RESTORING);
         }
     }
@@ -53,15 +63,16 @@ public final class RestorePriority {
         return rehearsal.retries().onlyWhile(Duration.ZERO, this::isFree);
     }
 
+    /** A restore that only waits for its store does not need the node. */
     private synchronized boolean isFree() {
-        return restores == 0;
+        return restores.stream().allMatch(restore -> restore.isStalled() || restore.hasEnded());
     }
 
     /** Waits until stopped rehearsals have removed their files, or have taken too long for that. */
     synchronized void awaitRehearsals() throws InterruptedException {
         long end = System.nanoTime() + MAX_WAIT_NANOS;
         long left = MAX_WAIT_NANOS;
-        while (restores > 0 && rehearsals > 0 && left > 0) {
+        while (!restores.isEmpty() && rehearsals > 0 && left > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
             left = end - System.nanoTime();
         }

@@ -4,7 +4,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how many pieces of their bases the running shards of a node have in memory together. A shard takes all that it needs at once, so
+ * Limits how many pieces of their bases the running shards of a job have in memory together. A shard takes all that it needs at once, so
  * two shards never wait for each other. Safe for use by many threads.
  */
 public final class ReuseLimit {

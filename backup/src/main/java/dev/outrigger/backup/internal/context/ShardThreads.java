@@ -81,10 +81,11 @@ public final class ShardThreads {
     private <T> List<T> runOnThreads(List<? extends Callable<T>> work) throws Exception {
         DaemonThreadPool threads = DaemonThreadPool.of(name, count);
         Failures failures = new Failures();
+        StoreWatch watch = StoreWatch.current();
         List<Future<T>> started = new ArrayList<>();
         try {
             for (Callable<T> call : work) {
-                FutureTask<T> task = new FutureTask<>(() -> failures.callUnlessFailed(call));
+                FutureTask<T> task = new FutureTask<>(() -> failures.callUnlessFailed(() -> watch.run(call::call)));
                 threads.execute(task);
                 started.add(task);
             }

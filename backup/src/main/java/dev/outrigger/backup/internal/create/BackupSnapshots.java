@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.SnapshotSpace;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
@@ -38,6 +39,7 @@ public final class BackupSnapshots implements AutoCloseable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
+    private final SnapshotSpace.Share space;
     private final Map<TableName, OpenTable> open = new HashMap<>();
     private final Map<TableName, ManifestTable> completed = new LinkedHashMap<>();
     private final WrittenObjects writtenObjects = new WrittenObjects();
@@ -66,6 +68,19 @@ public final class BackupSnapshots implements AutoCloseable {
      * @param written the shards that are at the location, by their ids; several threads add to it
      */
     record OpenTable(TableSnapshot snapshot, ListedTable files, Instant takenAt, Map<Integer, ManifestShard> written) {}
+
+    /** Creates the snapshots of a backup that has the disk to itself. */
+    public BackupSnapshots() {
+        this(SnapshotSpace.unlimited());
+    }
+
+    public BackupSnapshots(SnapshotSpace.Share space) {
+        this.space = space;
+    }
+
+    public SnapshotSpace.Share space() {
+        return space;
+    }
 
     /** Counts bytes that this node or a member has read of the host's files. Any thread may call this. */
     public void addRead(long bytes) {
@@ -125,6 +140,7 @@ public final class BackupSnapshots implements AutoCloseable {
     }
 
     private void takeTogether(List<TableName> tables, BackupContext context) throws IOException {
+        space.awaitRoom();
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Map<TableName, TableSnapshot> taken;
         try {
@@ -166,6 +182,7 @@ public final class BackupSnapshots implements AutoCloseable {
             throw failed.get(table);
         }
         if (!open.containsKey(table)) {
+            space.awaitRoom();
             Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
             Optional<TableSnapshot> snapshot =
                     JobPauses.callHost(context.source(), () -> context.source().snapshot(table));
@@ -179,10 +196,11 @@ public final class BackupSnapshots implements AutoCloseable {
     private void add(TableName table, TableSnapshot snapshot, Instant takenAt, int parallelShards) throws Exception {
         try {
             ListedTable files = ListedTable.of(table, snapshot, parallelShards);
+            space.add(snapshot, files.bytes());
             open.put(table, new OpenTable(snapshot, files, takenAt, new ConcurrentHashMap<>()));
         } finally {
             if (!open.containsKey(table)) {
-                close(snapshot);
+                space.close(snapshot);
             }
         }
     }
@@ -201,7 +219,7 @@ public final class BackupSnapshots implements AutoCloseable {
                         .toList()
                 : List.of(stale);
         for (TableName table : tables) {
-            Optional.ofNullable(open.remove(table)).ifPresent(closed -> close(closed.snapshot()));
+            Optional.ofNullable(open.remove(table)).ifPresent(closed -> space.close(closed.snapshot()));
             failed.remove(table);
             completed.remove(table);
             retaken.add(table);
@@ -219,15 +237,6 @@ public final class BackupSnapshots implements AutoCloseable {
 
     List<String> warnings() {
         return List.copyOf(warnings);
-    }
-
-    /** Closes a snapshot. Only logs a failure, because the data that was read is correct. */
-    public static void close(TableSnapshot snapshot) {
-        try {
-            snapshot.close();
-        } catch (Exception e) {
-            LOG.warn("A snapshot could not be closed", e);
-        }
     }
 
     /** Returns the open snapshots. */
@@ -250,7 +259,7 @@ public final class BackupSnapshots implements AutoCloseable {
     /** Closes the snapshot of a table that is complete or has failed. */
     void close(ManifestTable table) {
         completed.put(table.name(), table);
-        Optional.ofNullable(open.remove(table.name())).ifPresent(closed -> close(closed.snapshot()));
+        Optional.ofNullable(open.remove(table.name())).ifPresent(closed -> space.close(closed.snapshot()));
     }
 
     /** Returns a table if an attempt in this process has completed it, so that its files need not be read. */
@@ -258,19 +267,11 @@ public final class BackupSnapshots implements AutoCloseable {
         return Optional.ofNullable(completed.get(table)).filter(found -> found.status() == TableStatus.COMPLETED);
     }
 
-    /** Returns how much disk space the snapshots use beside the tables. A thread that the job waits for may call this too. */
-    public long exclusiveBytes() throws IOException {
-        long bytes = 0;
-        for (OpenTable table : open.values()) {
-            bytes += table.snapshot().exclusiveBytes().orElse(table.files().bytes());
-        }
-        return bytes;
-    }
-
     /** Closes all snapshots. */
     @Override
     public void close() {
-        open.values().forEach(table -> close(table.snapshot()));
+        open.values().forEach(table -> space.close(table.snapshot()));
         open.clear();
+        space.leave();
     }
 }

@@ -118,8 +118,11 @@ public final class ClearTextGuard {
     }
 
     private boolean isEncrypted(BackupReference backup, Location target) throws IOException {
-        try (BackupRepository source = repositories.open(backup.location())) {
-            return recipients(source, source.manifests().latest(backup.id()))
+        try {
+            return repositories
+                    .ask(
+                            backup.location(),
+                            source -> recipients(source, source.manifests().latest(backup.id())))
                     .filter(Recipients::encrypt)
                     .isPresent();
         } catch (StoreException | RejectedRequestException e) {

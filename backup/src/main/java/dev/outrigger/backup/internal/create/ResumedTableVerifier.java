@@ -34,7 +34,7 @@ final class ResumedTableVerifier {
         this.attempt = attempt;
         this.control = attempt.control();
         this.transferControl =
-                new TransferControl(attempt.context().throttle(), control::transferred, control::throwIfStopped);
+                new TransferControl(attempt.context().throttle(), control::transferred, control::awaitSlot);
     }
 
     /** Returns whether all files of the table exist unchanged. Then they count as written by this attempt. */

@@ -106,8 +106,7 @@ public final class ShardBackup {
         ShardArchiveWriter writer = new ShardArchiveWriter(
                 shards.size() > 1 ? context.compression().withWorkers(0) : context.compression(),
                 repository.files().recipients(),
-                new TransferControl(
-                        context.throttle(), readBytes.andThen(control::transferred), control::throwIfStopped));
+                new TransferControl(context.throttle(), readBytes.andThen(control::transferred), control::awaitSlot));
         // Also for archives: their parts need the memory that readers would use.
         try (PieceWorkers workers = new PieceWorkers(context, repository.sendLimits())) {
             List<Callable<Boolean>> work = new ArrayList<>();

@@ -272,7 +272,7 @@ public final class CatalogRoutes {
         }
         Location location = location(request);
         Optional<String> cursor = request.query().first("cursor");
-        BackupPage page = maintenance.list(location, limit, cursor);
+        BackupPage page = maintenance.listOnRequest(location, limit, cursor);
         BackupsBelow below =
                 page.backups().isEmpty() && cursor.isEmpty() ? overview.below(location) : BackupsBelow.NONE;
         Optional<EndedBackup> failure = latest.failures().stream()

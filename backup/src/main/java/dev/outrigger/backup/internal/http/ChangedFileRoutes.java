@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.http;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.ChangedTable;
 import dev.outrigger.backup.spi.TableName;
@@ -78,15 +77,17 @@ public final class ChangedFileRoutes {
         WriterName writer = writer(request);
         Location location = CatalogRoutes.location(request);
         request.notes().operation("list changed files").backend(location.toString());
-        try (BackupRepository repository = services.repositories().open(location)) {
-            return Response.json(
-                    200,
-                    ChangedFilesJson.page(
-                            ChangedTable.read(services.backup(), repository, writer),
-                            repository.changes(),
-                            writer,
-                            request.query().first("cursor").orElse("")));
-        }
+        String cursor = request.query().first("cursor").orElse("");
+        return services.repositories()
+                .ask(
+                        location,
+                        repository -> Response.json(
+                                200,
+                                ChangedFilesJson.page(
+                                        ChangedTable.read(services.backup(), repository, writer),
+                                        repository.changes(),
+                                        writer,
+                                        cursor)));
     }
 
     private Response delete(Request request) throws IOException, RejectedRequestException {
@@ -104,14 +105,13 @@ public final class ChangedFileRoutes {
         request.notes()
                 .operation("remove the records of changed files of table " + table)
                 .backend(location.toString());
-        try (BackupRepository repository = services.repositories().open(location)) {
-            int removed = ChangedTable.remove(repository, writer, table, version);
-            LOG.info(
-                    "An operator has removed the records of changed files of table {} at {} ({} in all)",
-                    table,
-                    location,
-                    removed);
-        }
+        int removed = services.repositories()
+                .ask(location, repository -> ChangedTable.remove(repository, writer, table, version));
+        LOG.info(
+                "An operator has removed the records of changed files of table {} at {} ({} in all)",
+                table,
+                location,
+                removed);
         return Response.empty(204);
     }
 

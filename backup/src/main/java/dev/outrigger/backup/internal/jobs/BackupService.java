@@ -49,15 +49,14 @@ public final class BackupService {
      */
     public Task submit(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule)
             throws IOException, RejectedRequestException {
-        BackupId unused;
-        try (BackupRepository repository = services.repositories().open(location)) {
+        BackupId unused = services.repositories().ask(location, repository -> {
             requireOutsideTables(location);
             services.repositories().capabilities(repository);
             if (isSubmitted(id, location)) {
                 throw conflict(id, "is being written by a job of this node. Wait for that job, or choose another id.");
             }
-            unused = unused(id, location, repository);
-        }
+            return unused(id, location, repository);
+        });
         byte[] request = request(unused, location, tables, rule);
         if (request.length > TaskRequest.MAX_PAYLOAD_BYTES) {
             throw new RejectedRequestException(

@@ -102,8 +102,7 @@ public final class BackupTask extends JobAttempt {
 
     private BackupOutcome write(BackupSnapshots snapshots) throws IOException, RejectedRequestException, TaskFailure {
         boolean waits = false;
-        Retries.Condition limit = new SnapshotSpace(services.restore().target())
-                .limit(control.task().id(), control, snapshots::exclusiveBytes);
+        Retries.Condition limit = snapshots.space().begin(control.task().id(), control);
         try (limit;
                 BackupRepository repository = services.repositories().open(request.location(), control)) {
             BackupAttempt attempt = at(repository);

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.DamageListener;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -13,6 +14,8 @@ import dev.outrigger.backup.internal.verify.BackupVerifier;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs, counts and stores the damage that restores find. Safe for use by many threads. */
 public final class DamageReporter implements DamageListener {
@@ -23,6 +26,9 @@ public final class DamageReporter implements DamageListener {
     private final Repositories repositories;
     private final BackupMetrics metrics;
 
+    /** One for each location, since it is held while the store is asked. */
+    private final Map<Location, Object> locks = new ConcurrentHashMap<>();
+
     public DamageReporter(BackupContext context, Repositories repositories, BackupMetrics metrics) {
         this.context = context;
         this.repositories = repositories;
@@ -31,7 +37,16 @@ public final class DamageReporter implements DamageListener {
 
     /** Several shards fail at once. One after the other, the later ones find their damage stored. */
     @Override
-    public synchronized void damaged(Location location, BackupId backup, BackupFile file, String reason) {
+    public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
+        StoreWatch.current().call(() -> {
+            synchronized (locks.computeIfAbsent(location, any -> new Object())) {
+                store(location, backup, file, reason);
+                return true;
+            }
+        });
+    }
+
+    private void store(Location location, BackupId backup, BackupFile file, String reason) {
         try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
                     .recordDamage(backup, file.name(), reason)

@@ -59,13 +59,16 @@ public final class DroppedTableService implements TaskHandler {
      */
     public List<BackupId> add(TableName table, WriterName writer, Location location)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
-            return DroppedTables.add(services.backup(), repository, writer, table, () -> {
-                if (writer.equals(services.backup().writer())) {
-                    requireDropped(table);
-                }
-            });
-        }
+        return services.repositories().ask(location, repository -> add(table, writer, repository));
+    }
+
+    private List<BackupId> add(TableName table, WriterName writer, BackupRepository repository)
+            throws IOException, RejectedRequestException {
+        return DroppedTables.add(services.backup(), repository, writer, table, () -> {
+            if (writer.equals(services.backup().writer())) {
+                requireDropped(table);
+            }
+        });
     }
 
     private void requireDropped(TableName table) throws IOException, RejectedRequestException {
@@ -95,13 +98,12 @@ public final class DroppedTableService implements TaskHandler {
      */
     public void remove(TableName table, WriterName writer, Location location)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
-            if (!DroppedTables.remove(repository, writer, List.of(table))) {
-                throw new RejectedRequestException(
-                        Reason.NOT_FOUND,
-                        "Table '" + table + "' is not marked as dropped for the writer '" + writer + "' at " + location
-                                + ", so there is nothing to undo. Check the name, the writer and the location.");
-            }
+        if (!services.repositories()
+                .ask(location, repository -> DroppedTables.remove(repository, writer, List.of(table)))) {
+            throw new RejectedRequestException(
+                    Reason.NOT_FOUND,
+                    "Table '" + table + "' is not marked as dropped for the writer '" + writer + "' at " + location
+                            + ", so there is nothing to undo. Check the name, the writer and the location.");
         }
     }
 
@@ -109,8 +111,8 @@ public final class DroppedTableService implements TaskHandler {
     public TaskResult run(TaskContext task) throws TaskFailure {
         JsonObject request = JsonReader.object(task.task().payload().getBytes(UTF_8));
         TableName table = new TableName(request.string("table"));
-        try {
-            List<BackupId> copies = add(table, services.backup().writer(), Location.parse(request.string("location")));
+        try (BackupRepository repository = services.repositories().open(request.string("location"))) {
+            List<BackupId> copies = add(table, services.backup().writer(), repository);
             services.metrics().at(Location.parse(request.string("location"))).recordChange();
             task.log("retention rules may delete the copies of table " + table + " in " + copies.size() + " backups");
         } catch (RejectedRequestException e) {

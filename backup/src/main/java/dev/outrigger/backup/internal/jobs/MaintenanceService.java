@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.catalog.BackupPage;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
@@ -22,6 +23,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.restore.RehearsalSpace;
@@ -71,6 +73,16 @@ public final class MaintenanceService {
         }
     }
 
+    /** Lists for a client. The time is long, since a directory with a million files is silent until all are sorted. */
+    public BackupPage listOnRequest(Location location, int limit, Optional<String> cursor)
+            throws IOException, RejectedRequestException {
+        return services.repositories()
+                .ask(
+                        location,
+                        Outages.MAX_DURATION,
+                        repository -> catalog(repository).list(limit, cursor));
+    }
+
     private BackupCatalog catalog(BackupRepository repository) throws IOException {
         Optional<RetentionRule> rule = services.policies()
                 .recordedRetention(repository, services.backup().writer());
@@ -91,7 +103,7 @@ public final class MaintenanceService {
             List<BackupMarker> restores) {}
 
     public Details describe(BackupId id, Location location) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
+        return services.repositories().ask(location, repository -> {
             Manifest manifest = repository.manifests().requireLatest(id);
             boolean isOwn = manifest.origin()
                     .filter(origin -> origin.writer().equals(services.backup().writer()))
@@ -102,7 +114,7 @@ public final class MaintenanceService {
                     repository.verifications().last(manifest.id()),
                     retention,
                     repository.markers().restores(manifest.id()));
-        }
+        });
     }
 
     /**
@@ -113,7 +125,7 @@ public final class MaintenanceService {
      */
     public void forgetRestore(BackupId id, RestoreId restore, Location location)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
+        services.repositories().ask(location, repository -> {
             BackupMarkers markers = repository.markers();
             BackupId stored = repository.manifests().latest(id);
             Optional<BackupMarker> named = markers.restores(stored).stream()
@@ -144,16 +156,15 @@ public final class MaintenanceService {
                                 + " Start the members that are down, or remove them from the cluster, and try again.");
             }
             markers.remove(found.name());
-        }
+            return true;
+        });
     }
 
     /** Submits a job that reads every byte of a backup. */
     public Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
-            return submit(
-                    VerifyTask.TYPE,
-                    new One(location, repository.manifests().requireLatest(id).id(), false));
-        }
+        Manifest backup = services.repositories()
+                .ask(location, repository -> repository.manifests().requireLatest(id));
+        return submit(VerifyTask.TYPE, new One(location, backup.id(), false));
     }
 
     /**
@@ -162,11 +173,18 @@ public final class MaintenanceService {
      * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space, {@code UNUSABLE} if this node lacks the key
      */
     public Task prove(BackupId id, Location location) throws Exception {
+        BackupId stored = services.repositories()
+                .checks()
+                .run(location, StoreChecks.TIMEOUT, () -> requireProvable(id, location), () -> {});
+        return submit(RehearsalTask.TYPE, new One(location, stored, false));
+    }
+
+    private BackupId requireProvable(BackupId id, Location location) throws Exception {
         try (BackupRepository repository = services.repositories().open(location)) {
             Manifest backup = repository.manifests().requireLatest(id);
             repository.files().requireKey(backup.recipients());
             rehearsalSpace.require(backup, repository);
-            return submit(RehearsalTask.TYPE, new One(location, backup.id(), false));
+            return backup.id();
         }
     }
 
@@ -182,13 +200,13 @@ public final class MaintenanceService {
      */
     public Task delete(BackupId id, Location location, boolean last, boolean dryRun)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
+        return submit(GcTask.TYPE, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
             BackupRepository changed = dryRun ? repository.dryRun() : repository;
             markerCleanup(changed, JobControl.NONE).removeEnded(stored);
             new BackupDeletion(services.backup(), changed).begin(stored, last);
-            return submit(GcTask.TYPE, new One(location, stored, dryRun));
-        }
+            return new One(location, stored, dryRun);
+        }));
     }
 
     /**
@@ -199,7 +217,7 @@ public final class MaintenanceService {
      */
     public Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
+        return submit(GcTask.TYPE, services.repositories().ask(location, repository -> {
             if (!own && selection.writer().equals(services.backup().writer())) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
@@ -208,23 +226,23 @@ public final class MaintenanceService {
                                 + " Add own=true only if this node's backups are to be deleted for good.");
             }
             BackupSelection existing = selection.withEnd(repository.index().next(selection.writer()));
-            return submit(GcTask.TYPE, new Selected(location, existing, dryRun));
-        }
+            return new Selected(location, existing, dryRun);
+        }));
     }
 
     /** Submits a job that removes the files of an unfinished backup whose writer is dead, for instance a writer on another node. */
     public Task deleteUnfinished(BackupId id, Location location, boolean dryRun)
             throws IOException, RejectedRequestException {
-        try (BackupRepository repository = services.repositories().open(location)) {
+        return submit(GcTask.TYPE, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
             collection(repository, JobControl.NONE).requireUnfinished(stored);
-            return submit(GcTask.TYPE, new Unfinished(location, stored, dryRun));
-        }
+            return new Unfinished(location, stored, dryRun);
+        }));
     }
 
     /** Submits a garbage collection of a location that is below an allowed root. */
     public Task collectGarbage(Location location, boolean dryRun) throws IOException, RejectedRequestException {
-        services.repositories().open(location).close();
+        services.repositories().ask(location, repository -> true);
         return submit(GcTask.TYPE, new All(location, dryRun));
     }
 

@@ -1,8 +1,11 @@
 package dev.outrigger.backup.internal.jobs;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.internal.restore.DryRun;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlanner;
@@ -67,31 +70,75 @@ public final class RestoreService {
      */
     public record SubmittedRestore(Task job, List<RestoredTable> tables, List<String> warnings) {}
 
-    /** Submits a restore. Only one is checked and stored at a time, so that two restores cannot plan the same table. */
-    public synchronized SubmittedRestore submit(RestoreRequest request) throws Exception {
+    private record Planned(RestorePlanner planner, RestorePlan plan, List<String> warnings) {}
+
+    /** Submits a restore. */
+    public SubmittedRestore submit(RestoreRequest request) throws Exception {
         RestoreId restore = newId();
+        Set<BackupId> marked = ConcurrentHashMap.newKeySet();
+        Runnable unmark = () -> marked.forEach(
+                backup -> services.protection().end(request.location().toString(), backup, restore, List.of()));
         submitting.add(restore);
-        services.restore().priority().restoreBegins();
-        try (BackupRepository repository = services.repositories().open(request.location())) {
-            RestoreRequest stored = requireBackup(request, repository);
-            services.protection().begin(repository, stored.backup(), restore, Optional.empty());
+        try {
+            Planned planned = services.repositories()
+                    .checks()
+                    .run(request.location(), StoreChecks.TIMEOUT, () -> plan(request, restore, marked, unmark), unmark);
             try {
-                RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
-                RestorePlan plan = planner.plan(restore, stored, DryRun.METADATA);
-                List<String> warnings = planner.warnings(plan);
-                return new SubmittedRestore(coordinator.submit(plan), plan.outcome(), warnings);
+                return store(planned);
             } catch (Exception e) {
-                services.protection().end(stored.location().toString(), stored.backup(), restore, List.of());
+                services.repositories()
+                        .checks()
+                        .run(
+                                request.location(),
+                                StoreChecks.TIMEOUT,
+                                () -> {
+                                    unmark.run();
+                                    return true;
+                                },
+                                unmark);
                 throw e;
             }
         } finally {
-            services.restore().priority().restoreEnds();
             submitting.remove(restore);
         }
     }
 
+    /** @param marked receives the backup before it gets the marker of this restore */
+    private Planned plan(RestoreRequest request, RestoreId restore, Set<BackupId> marked, Runnable unmark)
+            throws Exception {
+        services.restore().priority().restoreBegins();
+        try (BackupRepository repository = services.repositories().open(request.location())) {
+            RestoreRequest stored = requireBackup(request, repository);
+            marked.add(stored.backup());
+            services.protection().begin(repository, stored.backup(), restore, Optional.empty());
+            RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
+            RestorePlan plan = planner.plan(restore, stored, DryRun.METADATA);
+            return new Planned(planner, plan, planner.warnings(plan));
+        } catch (Exception e) {
+            if (!StoreWatch.current().hasEnded()) {
+                unmark.run();
+            }
+            throw e;
+        } finally {
+            services.restore().priority().restoreEnds();
+        }
+    }
+
+    /** One at a time, so that two restores cannot plan the same table. Asks no store, since that would hold up those from other locations. */
+    private synchronized SubmittedRestore store(Planned planned) throws IOException, RejectedRequestException {
+        RestorePlan plan = planned.plan();
+        planned.planner().requireNoOtherRestore(plan);
+        return new SubmittedRestore(coordinator.submit(plan), plan.outcome(), planned.warnings());
+    }
+
     /** Checks a restore without running it. */
     public CheckedRestore dryRun(RestoreRequest request, DryRun depth) throws Exception {
+        return services.repositories()
+                .checks()
+                .run(request.location(), StoreChecks.TIMEOUT, () -> check(request, depth), () -> {});
+    }
+
+    private CheckedRestore check(RestoreRequest request, DryRun depth) throws Exception {
         try (BackupRepository repository = services.repositories().open(request.location())) {
             RestoreRequest stored = requireBackup(request, repository);
             RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);

@@ -5,8 +5,10 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.metrics.LocationSummary;
+import dev.outrigger.backup.internal.task.WaitPhase;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
@@ -15,34 +17,27 @@ import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskLeaseLostException;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskStopException;
-import dev.outrigger.text.Excerpt;
 import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Connects an attempt at a job to its task in the queue. Each request of the queue to stop becomes a {@link JobStoppedException}. Safe for use
- * by many threads.
+ * Connects an attempt at a job to its task in the queue. Each request of the queue to stop becomes a {@link JobStoppedException}. Created by
+ * the thread of the attempt, and safe for use by many threads.
  */
 public final class TaskControl implements JobControl {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private static final int MAX_PHASE = 100;
-
-    /** Begins the phase of a job that waits in place. Coordinators of other versions and the status page read it, so it must not change. */
-    private static final String WAITS = "waits for the store";
-
     private final TaskContext context;
+    private final StoreWatch watch = StoreWatch.current();
     private final Listener listener;
     private final BooleanSupplier valid;
     private final JobProgress progress; // guarded by itself
     private final long startedAt = System.nanoTime();
 
     private volatile Retries retries = Retries.NONE;
-    private boolean waits; // guarded by progress
 
     /** Receives the transfers of a job. Called by many threads. */
     @FunctionalInterface
@@ -92,14 +87,11 @@ public final class TaskControl implements JobControl {
         this.listener = listener;
         this.valid = valid;
         this.progress = new JobProgress(context.task().progress(), System::nanoTime);
-        if (isWaiting(context.task().progress().phase())) { // The last process has ended during a wait.
-            progress.phase("", 0, 0);
-        }
     }
 
     /** Tells from the phase of a job that runs whether it waits for its store. */
     public static boolean isWaiting(String phase) {
-        return phase.startsWith(WAITS);
+        return WaitPhase.of(phase) == WaitPhase.STORE;
     }
 
     /** Lets this attempt repeat requests during an outage, unless the job may not wait any more. Called before the attempt runs. */
@@ -116,7 +108,7 @@ public final class TaskControl implements JobControl {
 
     @Override
     public void waiting(String reason) {
-        if (setWaiting(true)) {
+        if (watch.setFailing(true)) {
             LogEntry.warn(LOG)
                     .with("task", task().id())
                     .with("type", task().type())
@@ -127,18 +119,12 @@ public final class TaskControl implements JobControl {
 
     @Override
     public void resumed() {
-        setWaiting(false);
+        watch.setFailing(false);
     }
 
-    /** Returns whether that is a change. */
-    private boolean setWaiting(boolean now) {
-        synchronized (progress) {
-            boolean changes = waits != now;
-            if (changes) {
-                unlessStopped(() -> report(() -> waits = now));
-            }
-            return changes;
-        }
+    @Override
+    public StoreWatch watch() {
+        return watch;
     }
 
     private static void unlessStopped(Runnable report) {
@@ -196,7 +182,7 @@ public final class TaskControl implements JobControl {
 
     /** Returns as much of a phase's name as fits into the progress of a task. */
     public static String shortenPhase(String name) {
-        return Excerpt.of(name, MAX_PHASE);
+        return WaitPhase.shorten(name);
     }
 
     @Override
@@ -259,18 +245,8 @@ public final class TaskControl implements JobControl {
             change.run();
             TaskProgress now = progress.report();
             listener.progress(now.doneBytes(), now.totalBytes().orElse(-1));
-            progress(waits ? asWaiting(now) : now);
+            progress(now);
         }
-    }
-
-    private static TaskProgress asWaiting(TaskProgress now) {
-        return new TaskProgress(
-                shortenPhase(now.phase().isEmpty() ? WAITS : WAITS + "; " + now.phase()),
-                now.doneBytes(),
-                now.totalBytes(),
-                now.doneShards(),
-                now.totalShards(),
-                OptionalLong.empty());
     }
 
     private static void write(Runnable change) {

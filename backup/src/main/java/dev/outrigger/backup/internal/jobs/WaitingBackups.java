@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.context.SnapshotSpace;
+import dev.outrigger.backup.internal.context.Ticker;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.task.TaskId;
@@ -14,19 +16,19 @@ public final class WaitingBackups implements AutoCloseable {
     private boolean closed; // guarded by this
 
     /** @param target knows the free space */
-    public WaitingBackups(RestoreTarget target) {
-        this.space = new SnapshotSpace(target);
+    public WaitingBackups(RestoreTarget target, Ticker ticker) {
+        this.space = new SnapshotSpace(target::usableBytes, ticker);
     }
 
     /** Returns the snapshots of a job for its next attempt, which keeps or closes them. */
     synchronized BackupSnapshots resume(TaskId job) {
         BackupSnapshots kept = snapshots.remove(job);
-        return kept == null ? new BackupSnapshots() : kept;
+        return kept == null ? new BackupSnapshots(space.newShare(this::release)) : kept;
     }
 
     /** Keeps the snapshots for the next attempt. Closes them if they hold too much; that is checked after each attempt. */
     void keep(TaskId job, BackupSnapshots taken) {
-        if (space.allowsKeeping(job, taken::exclusiveBytes) && add(job, taken)) {
+        if (taken.space().mayKeep(job) && add(job, taken)) {
             return;
         }
         taken.close();
@@ -43,6 +45,10 @@ public final class WaitingBackups implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        release();
+    }
+
+    private synchronized void release() {
         snapshots.values().forEach(BackupSnapshots::close);
         snapshots.clear();
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.pieces;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.ReuseLimit;
 import dev.outrigger.backup.store.ChunkPool;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -20,6 +21,7 @@ public final class PieceWorkers implements AutoCloseable {
     private final boolean hasThreads;
     private final ChunkPool memory;
     private final SendWindow window;
+    private final ReuseLimit reuseLimit;
 
     /** Not those that wait for the store: the C library keeps the memory of a compressor for each thread that has had one. */
     private final DaemonThreadPool compressors;
@@ -35,11 +37,16 @@ public final class PieceWorkers implements AutoCloseable {
                 .lend(Math.min(ChunkPool.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
         this.compressors = DaemonThreadPool.of("compress", shards);
         this.requests = DaemonThreadPool.of("pieces", Math.min(limits.requests(), shards * REQUESTS_PER_SHARD));
+        this.reuseLimit = context.pieces().reuseLimit().get();
         this.window = new SendWindow(limits.timeout());
     }
 
     PieceBuffer newBuffer() {
         return new PieceBuffer(memory);
+    }
+
+    ReuseLimit reuseLimit() {
+        return reuseLimit;
     }
 
     SendWindow window() {

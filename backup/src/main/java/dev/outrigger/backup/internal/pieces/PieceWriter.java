@@ -99,7 +99,7 @@ public final class PieceWriter implements Closeable {
     public ArchiveSummary write(Optional<ManifestShard> earlier, long tarBytes, Tar tar)
             throws IOException, InterruptedException {
         Path spoolDirectory = context.pieces().spoolDirectory();
-        try (BaseList base = new BaseList(spoolDirectory, context.pieces().reuseLimit());
+        try (BaseList base = new BaseList(spoolDirectory, workers.reuseLimit());
                 ListedPieces listed = store.listed(spoolDirectory, control)) {
             if (earlier.isPresent()) {
                 load(base, earlier.get());

@@ -83,6 +83,20 @@ public final class BackupRepository implements AutoCloseable {
          * @throws RejectedRequestException if the location is malformed or not allowed
          */
         BackupRepository open(String location) throws IOException, RejectedRequestException;
+
+        /** Opens a repository for a caller that must not hang with its store. A node does that as {@link StoreChecks} describes. */
+        default <T> T ask(String location, Query<T> query) throws IOException, RejectedRequestException {
+            try (BackupRepository repository = open(location)) {
+                return query.run(repository);
+            }
+        }
+    }
+
+    /** Asks an open repository. Records no job, since its caller may have given up. */
+    @FunctionalInterface
+    public interface Query<T> {
+
+        T run(BackupRepository repository) throws IOException, RejectedRequestException;
     }
 
     /** Receives the files of a listing, one after another. */

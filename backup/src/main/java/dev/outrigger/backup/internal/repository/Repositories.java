@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
@@ -17,6 +18,7 @@ import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -34,6 +36,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final Consumer<BackupRepository> whenOpened;
     private final String nodeId;
     private final boolean unconditionalAllowed;
+    private final StoreChecks checks;
     private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
 
@@ -53,7 +56,9 @@ public final class Repositories implements BackupRepository.Opener {
             Encryption encryption,
             Consumer<BackupRepository> whenOpened,
             String nodeId,
-            boolean unconditionalAllowed) {
+            boolean unconditionalAllowed,
+            StoreChecks checks) {
+        this.checks = checks;
         this.opener = opener;
         this.signer = signer;
         this.encryption = encryption;
@@ -106,7 +111,7 @@ public final class Repositories implements BackupRepository.Opener {
     public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
             BackupRepository repository = new BackupRepository(
-                    location, opener.open(location), signer, encryption, unwrittenMarks, writtenChanges);
+                    location, WatchedStore.open(opener, location), signer, encryption, unwrittenMarks, writtenChanges);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {
@@ -117,6 +122,34 @@ public final class Repositories implements BackupRepository.Opener {
     @Override
     public BackupRepository open(String location) throws IOException, RejectedRequestException {
         return open(parseLocation(location));
+    }
+
+    @Override
+    public <T> T ask(String location, BackupRepository.Query<T> query) throws IOException, RejectedRequestException {
+        return ask(parseLocation(location), query);
+    }
+
+    /** Opens a repository for a request, or for a job at another location. Gives up as {@link StoreChecks} describes. */
+    public <T> T ask(Location location, BackupRepository.Query<T> query) throws IOException, RejectedRequestException {
+        return ask(location, StoreChecks.TIMEOUT, query);
+    }
+
+    /** @param timeout how long the store may be silent */
+    public <T> T ask(Location location, Duration timeout, BackupRepository.Query<T> query)
+            throws IOException, RejectedRequestException {
+        return checks.run(
+                location,
+                timeout,
+                () -> {
+                    try (BackupRepository repository = open(location)) {
+                        return query.run(repository);
+                    }
+                },
+                () -> {});
+    }
+
+    public StoreChecks checks() {
+        return checks;
     }
 
     /** Returns how many change records this process has written. Does not block. */
@@ -180,6 +213,10 @@ public final class Repositories implements BackupRepository.Opener {
 
     /** Probes a location once in each process. That also removes the files that an interrupted probe of an earlier process has left. */
     public StoreCapabilities probe(BackupRepository repository) throws IOException {
+        return StoreWatch.current().call(() -> probeOnce(repository));
+    }
+
+    private StoreCapabilities probeOnce(BackupRepository repository) throws IOException {
         Location location = repository.location();
         synchronized (probeLocks.computeIfAbsent(location, key -> new Object())) {
             StoreCapabilities capabilities = knownCapabilities.get(location);

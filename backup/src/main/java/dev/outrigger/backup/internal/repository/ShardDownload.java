@@ -30,7 +30,7 @@ public final class ShardDownload {
     public ShardDownload(BackupRepository repository, Throttle throttle, JobControl control) {
         this.repository = repository;
         this.control = control;
-        this.transferControl = new TransferControl(throttle, control::transferred, control::throwIfStopped);
+        this.transferControl = new TransferControl(throttle, control::transferred, control::awaitSlot);
     }
 
     /**

@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -25,7 +24,6 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -49,9 +47,6 @@ import java.util.stream.Collectors;
 public final class MemberRestore {
 
     private static final Log LOG = Log.of("outrigger.backup");
-
-    /** How often a restore that waits for its store looks for other restores. */
-    private static final Duration PLANS_INTERVAL = Duration.ofSeconds(1);
 
     private final RestoreContext context;
     private final NodeAddress self;
@@ -122,8 +117,7 @@ public final class MemberRestore {
         Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
         if (table.isPresent() && !table.get().state().isSettled()) {
             context.priority().restoreBegins();
-            Retries.Condition alone = giveWay(plan.orElseThrow(), control);
-            try (alone) {
+            try {
                 runOrFail(
                         key,
                         "Cannot download table " + key.table() + " to this node",
@@ -132,20 +126,6 @@ public final class MemberRestore {
                 context.priority().restoreEnds();
             }
         }
-    }
-
-    /** A node downloads for one restore at a time. So one that waits for its store must not keep out another one, whose store may work. */
-    private Retries.Condition giveWay(RestorePlan own, JobControl control) {
-        return control.retries().onlyWhile(PLANS_INTERVAL, () -> {
-            try {
-                return plans.list().plans().stream()
-                        .filter(other -> !other.location().equals(own.location()))
-                        .flatMap(other -> other.tables().stream())
-                        .allMatch(table -> table.state().isSettled());
-            } catch (IOException e) {
-                return true; // No other restore can run without its plan.
-            }
-        });
     }
 
     private void stage(RestorePlan plan, PlannedTable table, Set<Integer> local, JobControl control) throws Exception {
@@ -174,7 +154,7 @@ public final class MemberRestore {
             metadataCache.put(key, metadata);
         }
         requireNoExistingTable(plan, table); // The last check: the table may go live after this.
-        control.throwIfStopped();
+        control.awaitSlot();
         plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.withStaged(self, local)));
     }
 
@@ -259,17 +239,24 @@ public final class MemberRestore {
             TableRestore.ShardListener listener)
             throws Exception {
         TableRestore staging = new TableRestore(context, plan.restore(), table.target());
+        long needed = missing.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
+        control.awaitSlot();
         try {
-            requireSpace(missing);
+            requireSpace(needed);
         } catch (RejectedRequestException e) {
             staging.clear(missing); // What an interrupted attempt has left needs space too.
-            requireSpace(missing);
+            requireSpace(needed);
         }
-        staging.fetch(repository, control, new BackupTable(plan.backup(), source.name()), missing, listener);
+        staging.fetch(
+                repository,
+                control,
+                new BackupTable(plan.backup(), source.name()),
+                missing,
+                this::requireSpace,
+                listener);
     }
 
-    private void requireSpace(List<ManifestShard> missing) throws IOException, RejectedRequestException {
-        long needed = missing.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
+    private void requireSpace(long needed) throws IOException, RejectedRequestException {
         try {
             context.requireSpace(needed, needed);
         } catch (RejectedRequestException e) {

@@ -76,17 +76,24 @@ public final class RehearsalSpace {
     /**
      * Checks the space for shards of one table. Creates a staging directory, which the caller removes.
      *
+     * @return the bytes that must stay free
      * @throws RejectedRequestException with {@code NO_SPACE} if there is not enough
      * @throws Exception if the host fails
      */
-    static void require(RestoreContext context, RestoreId id, TableName table, List<ManifestShard> shards)
+    static long require(RestoreContext context, RestoreId id, TableName table, List<ManifestShard> shards)
             throws Exception {
         long needed = shards.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
-        long usable = context.target().usableBytes();
+
         long reserve = Files.getFileStore(
                                 context.target().stage(id, table, shards.get(0).id()))
                         .getTotalSpace()
                 / RESERVE;
+        require(context, table, needed, reserve);
+        return reserve;
+    }
+
+    static void require(RestoreContext context, TableName table, long needed, long reserve) throws Exception {
+        long usable = context.target().usableBytes();
         if (usable - needed < reserve) {
             throw new RejectedRequestException(
                     Reason.NO_SPACE,

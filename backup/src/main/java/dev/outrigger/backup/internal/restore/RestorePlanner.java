@@ -220,12 +220,7 @@ public final class RestorePlanner {
                         Reason.MALFORMED,
                         "rename: two tables to '" + target + "' (expected: a name of its own for each)");
             }
-            if (busy.contains(target)) {
-                throw new RejectedRequestException(
-                        Reason.CONFLICT,
-                        "Another restore of table '" + target
-                                + "' is still running. Wait for that restore, or cancel its job.");
-            }
+            requireNotBusy(target, busy);
 
             Optional<String> noTable = withBackup.filter(target::equals).map(table -> "it holds this backup");
             if (noTable.isEmpty() && target.equals(source.name())) {
@@ -243,6 +238,23 @@ public final class RestorePlanner {
                     .orElse(planned));
         }
         return tables;
+    }
+
+    /** Checks again that no other restore has a table of a plan. Does not ask the store. */
+    public void requireNoOtherRestore(RestorePlan plan) throws IOException, RejectedRequestException {
+        Set<TableName> busy = tablesBeingRestored();
+        for (PlannedTable table : plan.tables()) {
+            requireNotBusy(table.target(), busy);
+        }
+    }
+
+    private static void requireNotBusy(TableName target, Set<TableName> busy) throws RejectedRequestException {
+        if (busy.contains(target)) {
+            throw new RejectedRequestException(
+                    Reason.CONFLICT,
+                    "Another restore of table '" + target
+                            + "' is still running. Wait for that restore, or cancel its job.");
+        }
     }
 
     private void requireRestorable(TableName target) throws IOException, RejectedRequestException {

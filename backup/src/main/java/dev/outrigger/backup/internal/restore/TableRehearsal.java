@@ -76,7 +76,12 @@ public final class TableRehearsal {
                 context.priority().throwIfRestoring();
             }
             throw e;
-        } catch (JobStoppedException | RejectedRequestException e) {
+        } catch (RejectedRequestException e) {
+            if (e.reason() == Reason.NO_SPACE) {
+                context.priority().throwIfSpaceIsShared();
+            }
+            throw e;
+        } catch (JobStoppedException e) {
             throw e;
         } catch (BadManifestException | CorruptArchiveException e) {
             throw failed(String.valueOf(e.getMessage()));
@@ -98,10 +103,17 @@ public final class TableRehearsal {
         List<ShardDescription> descriptions = metadata.shards().stream()
                 .filter(shard -> ids.contains(shard.id()))
                 .toList();
-        RehearsalSpace.require(context, id, table.name(), shards);
+        control.awaitSlot();
+        long reserve = RehearsalSpace.require(context, id, table.name(), shards);
         TableRestore staging = new TableRestore(context, id, table.name());
-        staging.fetch(repository, control, source, shards, shard -> {});
-        control.throwIfStopped();
+        staging.fetch(
+                repository,
+                control,
+                source,
+                shards,
+                bytes -> RehearsalSpace.require(context, table.name(), bytes, reserve),
+                shard -> {});
+        control.awaitSlot();
         Optional<Map<Integer, String>> found = context.target()
                 .rehearse(
                         new StagedTable(id, table.name(), false, metadata.description(), staging.staged(descriptions)));

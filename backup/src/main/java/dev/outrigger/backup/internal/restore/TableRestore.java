@@ -44,6 +44,13 @@ public final class TableRestore {
         void shardStaged(int shard) throws Exception;
     }
 
+    /** Throws unless so many bytes can be staged. */
+    @FunctionalInterface
+    public interface SpaceCheck {
+
+        void require(long bytes) throws Exception;
+    }
+
     /** Tells whether all files of a shard are staged. The host may have lost them, and an incomplete shard must not go live. */
     public boolean isStaged(ManifestShard shard) throws Exception {
         try (Stream<Path> files = Files.walk(stagingDirectory(shard.id()))) {
@@ -65,10 +72,13 @@ public final class TableRestore {
             JobControl control,
             BackupTable source,
             List<ManifestShard> shards,
+            SpaceCheck afterWait,
             ShardListener listener)
             throws Exception {
-        control.remaining(shards.stream().mapToLong(ManifestShard::rawBytes).sum(), shards.size());
-        ShardDownload download = new ShardDownload(repository, context.throttle(), control);
+        long bytes = shards.stream().mapToLong(ManifestShard::rawBytes).sum();
+        control.remaining(bytes, shards.size());
+        DownloadSpace space = new DownloadSpace(control, bytes, afterWait);
+        ShardDownload download = new ShardDownload(repository, context.throttle(), space);
         RestoreSource backup = new RestoreSource(context, repository, source.backup());
         List<Callable<Boolean>> work = new ArrayList<>();
         for (ManifestShard shard : shards) {
@@ -78,7 +88,7 @@ public final class TableRestore {
                     backup.fetch(download, source.name(), shard, stagingDirectory(shard.id()));
                 } catch (Exception e) {
                     clear(shard, e);
-                    throw e;
+                    throw space.causeOf(e);
                 }
                 listener.shardStaged(shard.id());
                 return true;

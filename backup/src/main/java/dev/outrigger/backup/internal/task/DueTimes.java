@@ -38,6 +38,10 @@ final class DueTimes {
         this.delay = new Delay(Set.of(), pausedUntilNanos);
     }
 
+    long nanoTime() {
+        return nanoTime.getAsLong();
+    }
+
     /** Takes over a new version of a task. */
     void update(Task task) {
         if (task.state() == TaskState.PENDING) {

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.task;
 
+import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskContext;
@@ -10,7 +12,6 @@ import dev.outrigger.task.TaskQueueClosingException;
 import dev.outrigger.task.TaskState;
 import dev.outrigger.task.internal.BoundedText;
 import dev.outrigger.text.Excerpt;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -21,11 +22,22 @@ import java.util.function.UnaryOperator;
  */
 final class TaskAttempt implements TaskContext {
 
+    private static final Log LOG = Log.of("outrigger.task");
+
     private static final int MAX_LINE_CHARS = 500;
 
     private final TaskIndex index;
     private final Task task;
     private final boolean mayWait;
+    private final StoreWatch watch;
+    private final Runnable wake;
+    private final Object waitLock = new Object();
+
+    /** Written under the wait lock. */
+    private volatile WaitPhase waitsFor = WaitPhase.NONE;
+
+    private volatile boolean hasStalled;
+
     private volatile TaskProgress progress;
 
     /** Why the handler must stop. The first reason stays, but a lost lease replaces it. Written under the lock of this. */
@@ -52,17 +64,20 @@ final class TaskAttempt implements TaskContext {
 
     /**
      * @param task the task as the worker claimed it
-     * @param maxWait how long the task may wait in all
+     * @param wake requests a tick
      */
-    TaskAttempt(TaskIndex index, Task task, Duration maxWait) {
+    TaskAttempt(TaskIndex index, Task task, TaskTypes.Entry type, Runnable wake) {
+        this.wake = wake;
         this.index = index;
-        this.mayWait = Backoff.totalWait(task.waits() + 1).compareTo(maxWait) <= 0;
+        this.mayWait =
+                Backoff.totalWait(task.waits() + 1).compareTo(type.options().maxWait()) <= 0;
         this.task = task;
         this.cancelSeen = task.cancelRequested();
         this.progress = task.progress();
         this.publishedProgress = task.progress();
         this.saved = task.saved();
         this.recordedAt = task.updatedAt();
+        this.watch = new StoreWatch(index.dueTimes()::nanoTime, type.slot(), this::recordWait);
     }
 
     @Override
@@ -81,7 +96,7 @@ final class TaskAttempt implements TaskContext {
         BoundedText.require("saved text", text, MAX_SAVED_BYTES);
         requireLease();
         Instant now = index.clock().instant();
-        if (update(current -> TaskTransitions.saved(current, text, progress, now))
+        if (update(current -> TaskTransitions.saved(current, text, waitsFor.addTo(progress), now))
                 .isEmpty()) {
             throw new TaskLeaseLostException(task.id());
         }
@@ -180,9 +195,11 @@ final class TaskAttempt implements TaskContext {
         return recordedAt;
     }
 
-    /** Returns a stored task with the progress that is not stored yet. */
+    /** Returns a stored task with the progress that is not stored yet, and with this attempt counted. */
     Task withProgress(Task stored) {
-        return stored.fencingToken() == task.fencingToken() ? TaskTransitions.withProgress(stored, progress) : stored;
+        return stored.fencingToken() == task.fencingToken()
+                ? TaskTransitions.withProgress(stored, task.attempts(), waitsFor.addTo(progress))
+                : stored;
     }
 
     private Task currentTask() {
@@ -191,10 +208,57 @@ final class TaskAttempt implements TaskContext {
 
     /** Publishes the progress if it has changed. */
     void publishProgress() {
-        TaskProgress now = progress;
+        TaskProgress now = waitsFor.addTo(progress);
         if (!now.equals(publishedProgress)) {
             publishedProgress = now;
             index.eventLogs().publishProgress(currentTask(), index.clock().instant());
+        }
+    }
+
+    StoreWatch watch() {
+        return watch;
+    }
+
+    /** Tells whether the task only waits for its store. */
+    boolean isStalled() {
+        return waitsFor == WaitPhase.STORE;
+    }
+
+    /** Tells whether another task may have got this one's worker. */
+    boolean hasStalled() {
+        return hasStalled;
+    }
+
+    /**
+     * Notes whether the task only waits. Meanwhile its record does not count this attempt, since the task cannot be the cause of a crash. A
+     * task with a single attempt must never run twice.
+     */
+    void recordWait() {
+        synchronized (waitLock) {
+            WaitPhase now = WaitPhase.of(watch);
+            if (now == waitsFor) {
+                return;
+            }
+            int attempts = task.attempts() - (now != WaitPhase.NONE && task.maxAttempts() > 1 ? 1 : 0);
+            try {
+                update(current -> TaskTransitions.recounted(
+                        current, attempts, now.addTo(progress), index.clock().instant()));
+            } catch (TaskStoreException e) {
+                LOG.warn("The progress of {} could not be stored", task, e);
+            }
+            if (now == WaitPhase.STORE) {
+                hasStalled = true;
+            }
+            waitsFor = now;
+        }
+        wake.run();
+    }
+
+    /** Called when the handler has returned, so that the outcome shows no wait. */
+    void endWatch() {
+        watch.end();
+        synchronized (waitLock) {
+            waitsFor = WaitPhase.NONE;
         }
     }
 
@@ -202,7 +266,7 @@ final class TaskAttempt implements TaskContext {
     void renew(TaskLease lease) {
         Instant now = index.clock().instant();
         recordedAt = now; // If this fails, the next try is as late as after a success.
-        update(current -> TaskTransitions.renewed(current, lease, progress, now));
+        update(current -> TaskTransitions.renewed(current, lease, waitsFor.addTo(progress), now));
     }
 
     /**

@@ -65,6 +65,7 @@ public final class TaskQueue implements AutoCloseable {
     private final RepeatingThread timer =
             new RepeatingThread("outrigger-task-timer", LOG, RETRY_DELAY, () -> tick().toNanos());
     private final DaemonThreadPool defaultExecutor;
+    private final DaemonThreadPool spareExecutor = DaemonThreadPool.unbounded("task-spare");
     private final boolean manualTicks;
     private final int maxPending;
     private final Function<Task, Optional<String>> savedOnRetry;
@@ -88,7 +89,13 @@ public final class TaskQueue implements AutoCloseable {
                 index,
                 types,
                 new TaskRunner(new Backoff(settings.random), pauses),
-                new TaskWorkers.Settings(index.newId().value(), settings.workers, executor, timer::wake));
+                new TaskWorkers.Settings(
+                        index.newId().value(),
+                        settings.workers,
+                        executor,
+                        settings.executor.orElse(spareExecutor),
+                        settings.location,
+                        timer::wake));
         this.maxPending = settings.maxPending;
         this.savedOnRetry = settings.savedOnRetry;
         this.closeTimeout = settings.closeTimeout;
@@ -350,6 +357,7 @@ public final class TaskQueue implements AutoCloseable {
         try {
             timer.stop(closeTimeout);
             defaultExecutor.close(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+            spareExecutor.close(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -34,6 +34,7 @@ public final class TaskQueueBuilder {
     int historyLimit = 1_000;
     Function<Collection<Task>, Set<TaskId>> kept = tasks -> Set.of();
     Function<Task, Optional<String>> savedOnRetry = Task::saved;
+    Function<Task, String> location = task -> "";
     Duration closeTimeout = Duration.ofSeconds(10);
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
@@ -61,6 +62,17 @@ public final class TaskQueueBuilder {
      */
     public TaskQueueBuilder workers(int number) {
         this.workers = requireAtLeast(1, "workers", number);
+        return this;
+    }
+
+    /**
+     * Sets where tasks work. While a task only waits for its store, others of its type start unless they have the same location. Default: all
+     * have the same.
+     *
+     * @param newLocation must not block or call the queue
+     */
+    public TaskQueueBuilder locations(Function<Task, String> newLocation) {
+        this.location = requireNonNull(newLocation, "location");
         return this;
     }
 

@@ -56,7 +56,8 @@ final class TaskRunner {
         try {
             Pauses.Job job = new Pauses.Job(
                     attempt.task().type() + " job", attempt.task().id().value());
-            TaskResult result = requireNonNull(new JobPauses(pauses, job).runJob(() -> handler.run(attempt)), "result");
+            TaskResult result =
+                    requireNonNull(new JobPauses(pauses, job).runJob(() -> runWatched(handler, attempt)), "result");
             return (task, now) -> TaskTransitions.completed(task, result, now);
         } catch (TaskFailure e) {
             return outcomeOfFailure(attempt, e);
@@ -70,6 +71,14 @@ final class TaskRunner {
         } catch (Throwable e) { // Any other Error is probably permanent, and must not end the worker thread.
             log(attempt, e, false);
             return (task, now) -> TaskTransitions.failed(task, UNEXPECTED, now);
+        }
+    }
+
+    private static TaskResult runWatched(TaskHandler handler, TaskAttempt attempt) throws Exception {
+        try {
+            return attempt.watch().run(() -> handler.run(attempt));
+        } finally {
+            attempt.endWatch();
         }
     }
 

@@ -30,7 +30,7 @@ final class TaskTransitions {
         next.attempts++;
         next.fencingToken++;
         next.lease = Optional.of(lease);
-        next.progress = stopped(task.progress()); // The last process may have died.
+        next.progress = stopped(WaitPhase.removeFrom(task.progress())); // The last process may have died.
         return next.buildNext(now);
     }
 
@@ -40,6 +40,11 @@ final class TaskTransitions {
         next.lease = Optional.of(lease);
         next.progress = progress;
         return next.buildNext(now);
+    }
+
+    /** The running task begins or ends a wait. */
+    static Task recounted(Task task, int attempts, TaskProgress progress, Instant now) {
+        return TaskBuilder.of(withProgress(task, attempts, progress)).buildNext(now);
     }
 
     static Task saved(Task task, String text, TaskProgress progress, Instant now) {
@@ -136,8 +141,9 @@ final class TaskTransitions {
     }
 
     /** Returns the same version with newer progress. */
-    static Task withProgress(Task task, TaskProgress progress) {
+    static Task withProgress(Task task, int attempts, TaskProgress progress) {
         TaskBuilder same = TaskBuilder.of(task);
+        same.attempts = attempts;
         same.progress = progress;
         return same.build();
     }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.task;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.context.TransferSlot;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
@@ -20,7 +21,7 @@ final class TaskTypes {
     private final Map<String, Long> completed = new ConcurrentHashMap<>();
     private final Map<String, Long> failed = new ConcurrentHashMap<>();
 
-    record Entry(TaskOptions options, TaskHandler handler) {}
+    record Entry(TaskOptions options, TaskHandler handler, TransferSlot slot) {}
 
     TaskTypes() {
         failed.put(UNKNOWN, 0L);
@@ -29,7 +30,8 @@ final class TaskTypes {
     /** @throws IllegalArgumentException if the name is malformed, reserved or in use */
     void add(String name, TaskOptions options, TaskHandler handler) {
         String type = new TaskType(name).value();
-        Entry entry = new Entry(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
+        Entry entry =
+                new Entry(requireNonNull(options, "options"), requireNonNull(handler, "handler"), new TransferSlot());
         if (type.equals(UNKNOWN) || entries.putIfAbsent(type, entry) != null) {
             throw new IllegalArgumentException("task type: '" + type + "' (expected: one that is not taken)");
         }

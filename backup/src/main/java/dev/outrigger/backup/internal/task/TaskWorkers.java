@@ -10,10 +10,12 @@ import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Claims tasks that are due, runs their handlers and stores the outcomes. {@link #tick} is for one thread at a time; all other methods are
@@ -27,6 +29,9 @@ final class TaskWorkers {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
     private static final Duration FAILURE_DELAY = Duration.ofSeconds(5);
+
+    /** How many tasks of a type may run beyond its concurrency. A stalled task keeps its threads and buffers. */
+    private static final int MAX_STALLED = 16;
 
     /** The error of a task that was running at each crash of the process: it may be the cause, so it is not started again. */
     private static final String PROCESS_DIED = "The process has ended during each attempt at this job."
@@ -54,11 +59,19 @@ final class TaskWorkers {
      * The settings of the workers.
      *
      * @param owner identifies this queue in its leases
-     * @param concurrency how many tasks run at the same time
+     * @param concurrency how many tasks run at the same time, without those that have stalled
      * @param executor runs handlers
+     * @param spare runs them while stalled tasks have the threads of the executor
+     * @param location as {@link TaskQueueBuilder#locations} describes it
      * @param wake called by any thread to request a tick at once
      */
-    record Settings(String owner, int concurrency, Executor executor, Runnable wake) {}
+    record Settings(
+            String owner,
+            int concurrency,
+            Executor executor,
+            Executor spare,
+            Function<Task, String> location,
+            Runnable wake) {}
 
     TaskWorkers(TaskIndex index, TaskTypes types, TaskRunner runner, Settings settings) {
         this.index = index;
@@ -72,7 +85,10 @@ final class TaskWorkers {
         running.values().forEach(attempt -> tick(attempt, now));
         unrecordedOutcomes.forEach((id, outcome) -> recordOutcome(id, outcome));
         while (!closing
-                && running.size() < settings.concurrency
+                && running.values().stream()
+                                .filter(attempt -> !attempt.hasStalled())
+                                .count()
+                        < settings.concurrency
                 && !index.dueTimes().isPaused()) {
             Optional<Task> next = next();
             if (next.isEmpty()) {
@@ -94,6 +110,7 @@ final class TaskWorkers {
         if (index.find(id).filter(Task::cancelRequested).isPresent()) {
             attempt.cancel(); // The request may have been stored, and then have failed before it got here.
         }
+        attempt.recordWait();
         attempt.publishProgress();
         if (!attempt.recordedAt().plus(LEASE.dividedBy(3)).isAfter(now)) {
             try {
@@ -123,17 +140,34 @@ final class TaskWorkers {
         };
     }
 
-    /** A task that only has to clean up does not wait for others of its type, which may run for hours. */
+    /**
+     * A stalled task holds up only those at its own location. A task that only has to clean up does not wait for the work of others, which may
+     * take hours.
+     */
     private boolean hasCapacity(Task task) {
-        String type = task.type();
+        List<TaskAttempt> others = running.values().stream()
+                .filter(attempt -> attempt.task().type().equals(task.type()))
+                .toList();
+        List<Task> stalled = others.stream()
+                .filter(TaskAttempt::isStalled)
+                .map(TaskAttempt::task)
+                .toList();
         if (task.cancelRequested() && task.state() == TaskState.PENDING) {
-            return true;
+            return stalled.stream().filter(Task::cancelRequested).noneMatch(other -> shareLocation(task, other));
         }
-        int limit = types.find(type).map(entry -> entry.options().concurrency()).orElse(Integer.MAX_VALUE);
-        return running.values().stream()
-                        .filter(attempt -> attempt.task().type().equals(type))
-                        .count()
-                < limit;
+        int limit = types.find(task.type())
+                .map(entry -> entry.options().concurrency())
+                .orElse(Integer.MAX_VALUE);
+        return others.size() - Math.min(stalled.size(), MAX_STALLED) < limit
+                && stalled.stream().noneMatch(other -> shareLocation(task, other));
+    }
+
+    private boolean shareLocation(Task task, Task other) {
+        try {
+            return settings.location.apply(task).equals(settings.location.apply(other));
+        } catch (RuntimeException e) {
+            return false; // The payload is unreadable, which the handler reports.
+        }
     }
 
     private void claimAndRun(Task task, Instant now) {
@@ -167,7 +201,7 @@ final class TaskWorkers {
             return;
         }
         TaskTypes.Entry type = types.find(claimed.type()).orElseThrow();
-        TaskAttempt attempt = new TaskAttempt(index, claimed, type.options().maxWait());
+        TaskAttempt attempt = new TaskAttempt(index, claimed, type, settings.wake);
         running.put(claimed.id(), attempt);
         if (index.find(claimed.id()).filter(Task::cancelRequested).isPresent()) {
             attempt.cancel(); // Requested before or during the claim.
@@ -176,7 +210,8 @@ final class TaskWorkers {
             attempt.shutdown();
         }
         try {
-            settings.executor.execute(() -> run(type.handler(), attempt));
+            Executor executor = running.size() > settings.concurrency ? settings.spare : settings.executor;
+            executor.execute(() -> run(type.handler(), attempt));
         } catch (RuntimeException | Error e) { // The system may have no thread left.
             LOG.error(
                     "Job {} has got no thread, and the node tries again."

@@ -134,7 +134,7 @@ public final class BackupVerifier {
         if (backup.isEmpty()) {
             return List.of();
         }
-        TransferControl reading = new TransferControl(context.throttle(), bytes -> {}, control::throwIfStopped);
+        TransferControl reading = new TransferControl(context.throttle(), bytes -> {}, control::awaitSlot);
         return writer.share(backup.get(), result, Optional.of(reading), searched).stream()
                 .filter(other -> !other.id().equals(result.id()))
                 .toList();

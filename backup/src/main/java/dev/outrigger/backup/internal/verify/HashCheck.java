@@ -38,8 +38,8 @@ final class HashCheck {
      */
     Optional<String> findDamage(BackupPart part, Optional<ReadPieces> known) throws IOException, InterruptedException {
         Progress progress = new Progress(part);
-        TransferControl transfer = new TransferControl(
-                throttle, bytes -> control.transferred(progress.add(bytes)), control::throwIfStopped);
+        TransferControl transfer =
+                new TransferControl(throttle, bytes -> control.transferred(progress.add(bytes)), control::awaitSlot);
         if (part.shard().flatMap(ManifestShard::pieces).isEmpty()) {
             return repository.files().matchesHash(part.file(), transfer)
                     ? Optional.empty()
@@ -94,7 +94,7 @@ final class HashCheck {
         if (part.shard().isPresent() && part.shard().get().pieces().isEmpty()) {
             return;
         }
-        TransferControl transfer = new TransferControl(throttle, bytes -> {}, control::throwIfStopped);
+        TransferControl transfer = new TransferControl(throttle, bytes -> {}, control::awaitSlot);
         long bytes = part.file().bytes();
         for (long left = part.shard().isPresent() ? PieceList.bytesToRead(bytes) : bytes;
                 left > 0;

@@ -158,7 +158,7 @@ final class SkippingNode {
                 () -> Instant.EPOCH,
                 ManualTicker.slowTables(),
                 names,
-                new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, reuseLimit),
+                new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, () -> reuseLimit),
                 LibraryNames::unchanged,
                 known);
     }

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -29,7 +30,14 @@ class SearchesBelowTest {
     private Duration time = Duration.ZERO;
     private final List<Runnable> begun = new ArrayList<>();
     private final SearchesBelow searches = new SearchesBelow(
-            new Repositories(this::open, ManifestSigner.NONE, Encryption.NONE, any -> {}, "n1", false),
+            new Repositories(
+                    this::open,
+                    ManifestSigner.NONE,
+                    Encryption.NONE,
+                    any -> {},
+                    "n1",
+                    false,
+                    new StoreChecks(System::nanoTime)),
             () -> time.toNanos(),
             begun::add);
 

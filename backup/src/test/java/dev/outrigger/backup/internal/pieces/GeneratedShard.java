@@ -37,7 +37,7 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
     static GeneratedShard of(Path directory, ObjectStore location, int parallelShards, int pieces, ReuseLimit limit)
             throws IOException {
         TestLocation node = new TestLocation(directory);
-        node.pieces = new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool"), limit);
+        node.pieces = new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool"), () -> limit);
         return new GeneratedShard(
                 node.context(TestLocation.NODE, Throttle.NONE, parallelShards), location, pieces, new AtomicInteger());
     }

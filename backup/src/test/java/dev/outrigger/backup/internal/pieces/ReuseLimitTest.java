@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The running shards of a node share the limit on the pieces of their bases. */
+/** The running shards of a job share the limit on the pieces of their bases. */
 class ReuseLimitTest {
 
     private static final int LIMIT = 100;

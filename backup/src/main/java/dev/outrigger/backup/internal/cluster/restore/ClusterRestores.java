@@ -100,6 +100,11 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     }
 
     @Override
+    public long nanoTime() {
+        return services.nanoTime().getAsLong();
+    }
+
+    @Override
     public void transferred(long bytes) {
         services.metrics().restore().transferred(bytes);
     }

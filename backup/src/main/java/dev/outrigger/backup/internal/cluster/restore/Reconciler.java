@@ -75,7 +75,7 @@ public final class Reconciler {
     /**
      * Creates the reconciler.
      *
-     * @param staging downloads shards, of one table at a time
+     * @param staging downloads shards, with one thread for each restore
      * @param others does all other work, for several tables at once; both executors may reject work when the node closes
      */
     public Reconciler(
@@ -90,7 +90,7 @@ public final class Reconciler {
         this.node = node;
         this.others = others;
         this.plans = new RestorePlans(context.plans());
-        this.workers = new RestoreWorkers(staging, others, clock, node, node::retries);
+        this.workers = new RestoreWorkers(staging, others, clock, node::nanoTime, node, node::retries);
         this.errorPrefix = "Member " + Obstacles.names(Set.of(placement.self())) + " could not do its part. ";
         this.memberRestore = new MemberRestore(context, placement.self(), errorPrefix, plans, node);
     }
@@ -107,6 +107,11 @@ public final class Reconciler {
         /** Returns what repeats the requests of some work during an outage. Called by the thread of that work. */
         default Retries retries(JobControl work) {
             return Retries.NONE;
+        }
+
+        /** Returns the monotonic time. Called by any thread. */
+        default long nanoTime() {
+            return System.nanoTime();
         }
 
         /** Returns where the work of this node records that it pauses the host. */

@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 
 /**
  * Calls the reconciler of a member at regular intervals on a daemon thread {@code outrigger-restore-plans}. Provides the threads {@code
- * outrigger-restore-stage-1} and {@code outrigger-restore-swap-N} for its work. They end when there is none.
+ * outrigger-restore-stage-N} and {@code outrigger-restore-swap-N} for its work. They end when there is none.
  */
 public final class ReconcilerThread implements AutoCloseable {
 
@@ -20,7 +20,10 @@ public final class ReconcilerThread implements AutoCloseable {
     /** Further tables wait. */
     private static final int MAX_SWAPS = 32;
 
-    private final DaemonThreadPool staging = DaemonThreadPool.of("restore-stage", 1);
+    /** One downloads, and the others wait for it or for their stores. */
+    private static final int MAX_RESTORES = 17;
+
+    private final DaemonThreadPool staging = DaemonThreadPool.of("restore-stage", MAX_RESTORES);
     private final DaemonThreadPool swapping = DaemonThreadPool.of("restore-swap", MAX_SWAPS);
     private final Reconciler reconciler;
     private final RepeatingThread thread;

@@ -4,6 +4,8 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.internal.context.TransferSlot;
 import dev.outrigger.backup.internal.jobs.JobAttempt;
 import dev.outrigger.backup.internal.jobs.TaskControl;
 import dev.outrigger.backup.spi.RestoreId;
@@ -13,6 +15,8 @@ import dev.outrigger.text.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -40,6 +45,12 @@ final class RestoreWorkers {
     private final InstantSource clock;
     private final TaskControl.Listener listener;
     private final Function<JobControl, Retries> retriesOf;
+    private final LongSupplier nanoTime;
+    private final TransferSlot downloads = new TransferSlot();
+
+    /** The tables of each restore that wait for the one that is being staged. Guarded by this. */
+    private final Map<RestoreId, Deque<Work>> queued = new HashMap<>();
+
     private final Map<Staging, Work> busy = new HashMap<>(); // guarded by this
     private final Map<Staging, Backoff> backoffs = new HashMap<>(); // guarded by this
     private final Set<Finished> finished = new HashSet<>(); // guarded by this
@@ -50,7 +61,7 @@ final class RestoreWorkers {
     /**
      * Creates the workers. Both executors may reject work when the node closes.
      *
-     * @param staging downloads shards, of one table at a time
+     * @param staging downloads shards, with one thread for each restore. One transfers at a time
      * @param others does all other work, for all tables at once, because the host's work for one table may depend on another table
      * @param listener receives the number of downloaded bytes
      * @param retriesOf returns the retries of one piece of work
@@ -59,12 +70,14 @@ final class RestoreWorkers {
             Executor staging,
             Executor others,
             InstantSource clock,
+            LongSupplier nanoTime,
             TaskControl.Listener listener,
             Function<JobControl, Retries> retriesOf) {
         this.retriesOf = retriesOf;
         this.staging = staging;
         this.others = others;
         this.clock = clock;
+        this.nanoTime = nanoTime;
         this.listener = listener;
     }
 
@@ -100,12 +113,37 @@ final class RestoreWorkers {
                 return;
             }
             busy.put(key, work);
+            Deque<Work> earlier = kind == Kind.STAGE ? queued.putIfAbsent(key.restore(), new ArrayDeque<>()) : null;
+            if (earlier != null) {
+                earlier.add(work);
+                return;
+            }
         }
-        try {
-            (kind == Kind.STAGE ? staging : others).execute(work);
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            end(work, false); // The node closes, or the process has no thread left.
+        execute(work);
+    }
+
+    private void execute(Work first) {
+        for (Optional<Work> work = Optional.of(first); work.isPresent(); work = next(first)) {
+            try {
+                (first.kind == Kind.STAGE ? staging : others).execute(work.get());
+                return;
+            } catch (RejectedExecutionException | OutOfMemoryError e) {
+                end(work.get(), false); // The node closes, or the process has no thread left.
+            }
         }
+    }
+
+    /** Takes the table that is staged after some work. */
+    private synchronized Optional<Work> next(Work ended) {
+        if (ended.kind != Kind.STAGE) {
+            return Optional.empty();
+        }
+        Optional<Work> next =
+                Optional.ofNullable(queued.get(ended.key.restore())).map(Deque::poll);
+        if (next.isEmpty()) {
+            queued.remove(ended.key.restore());
+        }
+        return next;
     }
 
     /** Tells whether work has completed since the process started. */
@@ -166,6 +204,7 @@ final class RestoreWorkers {
         private final Staging key;
         private final Kind kind;
         private final Step step;
+        private final StoreWatch watch;
         private final AtomicLong doneBytes = new AtomicLong();
         private volatile long downloadBytes;
         private volatile boolean stopped;
@@ -176,6 +215,7 @@ final class RestoreWorkers {
             this.key = key;
             this.kind = kind;
             this.step = step;
+            this.watch = kind == Kind.STAGE ? new StoreWatch(nanoTime, downloads, () -> {}) : new StoreWatch(nanoTime);
         }
 
         @Override
@@ -184,8 +224,10 @@ final class RestoreWorkers {
             try {
                 throwIfStopped();
                 retries = retriesOf.apply(this);
-                step.run(this);
-                done = true;
+                done = watch.run(() -> {
+                    step.run(this);
+                    return true;
+                });
             } catch (JobStoppedException e) {
                 LOG.debug("Restore {}: {} of {} was stopped", key.restore(), kind, key.table());
             } catch (Exception | OutOfMemoryError e) { // Any error of the host, the store or the plans is retried.
@@ -196,7 +238,9 @@ final class RestoreWorkers {
                 }
                 LOG.warn("Restore {}: {} of {} failed; trying again", key.restore(), kind, key.table(), e);
             } finally {
+                watch.end();
                 end(this, done);
+                next(this).ifPresent(RestoreWorkers.this::execute);
             }
         }
 
@@ -221,10 +265,16 @@ final class RestoreWorkers {
             return retries;
         }
 
+        @Override
+        public StoreWatch watch() {
+            return watch;
+        }
+
         /** The coordinator learns of it from the plan. */
         @Override
         public void waiting(String reason) {
             waits = true;
+            watch.setFailing(true);
             obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
             LOG.warn(
                     "Restore {}: table {} waits, and then continues where it is. {}",
@@ -236,6 +286,7 @@ final class RestoreWorkers {
         @Override
         public void resumed() {
             waits = false;
+            watch.setFailing(false);
             obstacles.remove(key.restore());
         }
 

@@ -23,8 +23,8 @@ class RestoreWorkersTest {
             }
             task.run();
         };
-        RestoreWorkers workers =
-                new RestoreWorkers(executor, executor, InstantSource.system(), bytes -> {}, JobControl::retries);
+        RestoreWorkers workers = new RestoreWorkers(
+                executor, executor, InstantSource.system(), System::nanoTime, bytes -> {}, JobControl::retries);
         Staging key = new Staging(new RestoreId("r1"), new TableName("orders"));
 
         workers.start(key, Kind.STAGE, control -> {});

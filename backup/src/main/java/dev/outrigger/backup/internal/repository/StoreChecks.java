@@ -1,0 +1,145 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.ops.LaneExecutor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Runs checks at a store for a caller that must not hang with it. No call of a store can be interrupted safely, so the checks get a thread of
+ * their own. Once the caller has given up, that thread sends no further request, and its result is dropped. So the caller records a job, and
+ * the checks never do. Safe for use by many threads.
+ */
+public final class StoreChecks {
+
+    /** How long a store may be silent. Checks that get answers may take any time. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** After this silence, the lane of requests gets a thread in place of the one that waits. */
+    private static final Duration SPARE_AFTER = Duration.ofSeconds(1);
+
+    /** A dead network disk never returns a thread. */
+    private static final int MAX_ABANDONED = 16;
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final LongSupplier nanoTime;
+
+    /** The checks that were given up, and whose threads have not returned. */
+    private final Map<StoreWatch, Location> abandoned = new ConcurrentHashMap<>();
+
+    private volatile Optional<Supplier<LaneExecutor>> lane = Optional.empty();
+
+    /** Opens a location and asks it. */
+    @FunctionalInterface
+    public interface Check<T, E extends Exception> {
+
+        T run() throws IOException, E;
+    }
+
+    public StoreChecks(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Sets the lane of requests, whose few threads must stay free for other locations. */
+    public void relieve(Supplier<LaneExecutor> requests) {
+        lane = Optional.of(requests);
+    }
+
+    /**
+     * Returns the result of a check, or throws its failure.
+     *
+     * @param undo runs on the thread of a check that was given up, when it has returned
+     * @throws StoreException if the store was silent for the timeout
+     */
+    public <T, E extends Exception> T run(Location location, Duration timeout, Check<T, E> check, Runnable undo)
+            throws IOException, E {
+        if (Collections.frequency(abandoned.values(), location) >= MAX_ABANDONED) {
+            throw silence(location, "several earlier requests");
+        }
+        StoreWatch watch = new StoreWatch(nanoTime);
+        FutureTask<T> result = new FutureTask<>(() -> watch.<T, Exception>run(check::run));
+        DaemonThreadPool thread = DaemonThreadPool.of("store-check", 1);
+        thread.execute(() -> {
+            try {
+                result.run();
+                if (result.isCancelled()) {
+                    undo.run();
+                }
+            } finally {
+                abandoned.remove(watch);
+            }
+        });
+        try {
+            if (!StoreWatch.current().call(() -> await(thread, watch, timeout)) && giveUp(location, watch, result)) {
+                throw silence(location, "for " + timeout.toSeconds() + " seconds");
+            }
+            return result.get();
+        } catch (InterruptedException e) {
+            giveUp(location, watch, result);
+            throw Interrupts.toIoException(e);
+        } catch (ExecutionException e) {
+            throw StoreChecks.<E>failureOf(e);
+        }
+    }
+
+    /** Returns false if the store is silent for too long. */
+    private boolean await(DaemonThreadPool thread, StoreWatch watch, Duration timeout) throws InterruptedException {
+        Optional<LaneExecutor> relieved = Optional.empty();
+        try {
+            while (!thread.close(POLL)) {
+                if (watch.isSilentFor(timeout)) {
+                    return false;
+                }
+                if (relieved.isEmpty() && watch.isSilentFor(SPARE_AFTER)) {
+                    relieved = lane.map(Supplier::get);
+                    relieved.ifPresent(LaneExecutor::addSpareThread);
+                }
+            }
+            return true;
+        } finally {
+            relieved.ifPresent(LaneExecutor::removeSpareThread);
+        }
+    }
+
+    /** Returns false if the check has just ended. */
+    private boolean giveUp(Location location, StoreWatch watch, Future<?> result) {
+        abandoned.put(watch, location);
+        boolean isGivenUp = result.cancel(false);
+        watch.end();
+        if (!isGivenUp) {
+            abandoned.remove(watch);
+        }
+        return isGivenUp;
+    }
+
+    private static StoreException silence(Location location, String what) {
+        return new StoreException(
+                StoreException.Kind.WAIT,
+                "The store at " + location + " has not answered " + what
+                        + ". Check the store and the connection to it, and then repeat the request.");
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // A check can throw only what its caller declares.
+    private static <E extends Exception> E failureOf(ExecutionException e) {
+        Throwable cause = Objects.requireNonNull(e.getCause());
+        if (cause instanceof Error error) {
+            throw error;
+        }
+        return (E) cause;
+    }
+}

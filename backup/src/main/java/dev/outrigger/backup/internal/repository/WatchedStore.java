@@ -1,0 +1,294 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStatus;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.RequestRepeater;
+import dev.outrigger.backup.store.Resumable;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreCaveat;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Reports each call that can block to a {@link StoreWatch}, also those of sinks and streams. Safe for use by many threads. */
+final class WatchedStore implements ObjectStore {
+
+    private final ObjectStore store;
+    private final StoreWatch watch;
+
+    private WatchedStore(ObjectStore store, StoreWatch watch) {
+        this.store = store;
+        this.watch = watch;
+    }
+
+    /** Opens a store for the work that this thread does. */
+    static ObjectStore open(Repositories.StoreOpener opener, Location location) throws IOException {
+        StoreWatch watch = StoreWatch.current();
+        return watch.equals(StoreWatch.NONE)
+                ? opener.open(location)
+                : new WatchedStore(watch.call(() -> opener.open(location)), watch);
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
+        return new Sink(name, ask(() -> store.create(name, maxBytes)));
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes, RequestRepeater repeater) throws IOException {
+        return new Sink(name, ask(() -> store.create(name, maxBytes, repeater)));
+    }
+
+    @Override
+    public void force() throws IOException {
+        send(store::force);
+    }
+
+    @Override
+    public StoredObject putPiece(ObjectName name, ChunkedBytes content) throws IOException {
+        return ask(() -> store.putPiece(name, content));
+    }
+
+    @Override
+    public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
+        return ask(() -> store.putIfAbsent(name, content));
+    }
+
+    @Override
+    public StoredObject replace(ObjectName name, byte[] content) throws IOException {
+        return ask(() -> store.replace(name, content));
+    }
+
+    @Override
+    public Optional<StoredObject> stat(ObjectName name) throws IOException {
+        return ask(() -> store.stat(name));
+    }
+
+    @Override
+    public Optional<ObjectStatus> status(ObjectName name) throws IOException {
+        return ask(() -> store.status(name));
+    }
+
+    @Override
+    public Optional<Protection> protection(ObjectName name) throws IOException {
+        return ask(() -> store.protection(name));
+    }
+
+    @Override
+    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
+        return ask(() -> store.modifiedAt(name));
+    }
+
+    @Override
+    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
+        return ask(() -> store.readExpecting(name, bytes)).map(this::watchedInput);
+    }
+
+    @Override
+    public Optional<InputStream> read(ObjectName name) throws IOException {
+        return ask(() -> store.read(name)).map(this::watchedInput);
+    }
+
+    @Override
+    public Optional<byte[]> read(ObjectName name, int maxBytes) throws IOException {
+        return ask(() -> store.read(name, maxBytes));
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        return ask(() -> store.list(prefix, after, limit));
+    }
+
+    @Override
+    public void forEach(Visitor visitor) throws IOException {
+        send(() -> store.forEach(watched(visitor)));
+    }
+
+    @Override
+    public void forEach(String prefix, Visitor visitor) throws IOException {
+        send(() -> store.forEach(prefix, watched(visitor)));
+    }
+
+    @Override
+    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
+        send(() -> store.forEach(prefixes, watched(visitor)));
+    }
+
+    @Override
+    public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
+        send(() -> store.forEachArchivable(prefix, watched(visitor)));
+    }
+
+    @Override
+    public void forEachReadable(String prefix, Visitor visitor) throws IOException {
+        send(() -> store.forEachReadable(prefix, watched(visitor)));
+    }
+
+    @Override
+    public List<Location> children(int limit) throws IOException {
+        return ask(() -> store.children(limit));
+    }
+
+    @Override
+    public void delete(ObjectName name) throws IOException {
+        send(() -> store.delete(name));
+    }
+
+    @Override
+    public Set<ObjectName> unfinished() throws IOException {
+        return ask(store::unfinished);
+    }
+
+    @Override
+    public int removeUnfinished(String prefix, boolean dryRun) throws IOException {
+        return ask(() -> store.removeUnfinished(prefix, dryRun));
+    }
+
+    @Override
+    public void removeUnfinished(Collection<ObjectName> names) throws IOException {
+        send(() -> store.removeUnfinished(names));
+    }
+
+    @Override
+    public StoreCapabilities probe(String owner) throws IOException {
+        return ask(() -> store.probe(owner));
+    }
+
+    @Override
+    public Function<ObjectName, Optional<StoredObject>> quickLookup() {
+        Function<ObjectName, Optional<StoredObject>> lookup = watch.call(store::quickLookup);
+        return name -> watch.call(() -> lookup.apply(name));
+    }
+
+    @Override
+    public ObjectStore pieces() throws IOException {
+        return new WatchedStore(watch.call(store::pieces), watch);
+    }
+
+    @Override
+    public ReadAhead readAhead() {
+        return store.readAhead();
+    }
+
+    @Override
+    public SendLimits sendLimits() {
+        return store.sendLimits();
+    }
+
+    @Override
+    public List<StoreCaveat> caveats() {
+        return store.caveats();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+
+    @FunctionalInterface
+    private interface Action {
+
+        void run() throws IOException;
+
+        default boolean call() throws IOException {
+            run();
+            return true;
+        }
+    }
+
+    private void send(Action request) throws IOException {
+        ask(request::call);
+    }
+
+    private <T> T ask(StoreWatch.Call<T, IOException> request) throws IOException {
+        if (watch.hasEnded()) {
+            throw new StoreException(StoreException.Kind.WAIT, "The store has answered too late. Try again.");
+        }
+        return watch.call(request);
+    }
+
+    private Visitor watched(Visitor visitor) {
+        return object -> watch.callBack(() -> {
+            visitor.visit(object);
+            return true;
+        });
+    }
+
+    private InputStream watchedInput(InputStream in) {
+        return in instanceof Resumable source ? new ResumableInput(in, source) : new Input(in);
+    }
+
+    private class Input extends BlockInputStream {
+
+        private final InputStream in;
+
+        Input(InputStream in) {
+            this.in = in;
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return ask(() -> in.read(bytes, offset, length));
+        }
+
+        @Override
+        public void close() throws IOException {
+            Action close = in::close;
+            watch.call(close::call);
+        }
+    }
+
+    private final class ResumableInput extends Input implements Resumable {
+
+        private final Resumable source;
+
+        ResumableInput(InputStream in, Resumable source) {
+            super(in);
+            this.source = source;
+        }
+
+        @Override
+        public void resume() throws IOException {
+            send(source::resume);
+        }
+    }
+
+    private final class Sink extends ObjectSink {
+
+        private final ObjectSink sink;
+
+        Sink(ObjectName name, ObjectSink sink) {
+            super(name);
+            this.sink = sink;
+        }
+
+        @Override
+        protected void append(byte[] bytes, int offset, int length) throws IOException {
+            send(() -> sink.write(bytes, offset, length));
+        }
+
+        @Override
+        protected StoredObject complete() throws IOException {
+            return ask(sink::commit);
+        }
+
+        @Override
+        protected void release(boolean committed) throws IOException {
+            Action close = sink::close;
+            watch.call(close::call);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.outrigger.backup;
+
+import static dev.outrigger.backup.TestNode.jobIdOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.backup.internal.context.Outages;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Jobs of a cluster at one location while another hangs for the member n2. The coordinator is n1. */
+@Tag("slow")
+class ClusterOtherLocationTest {
+
+    private final MemoryStore other = new MemoryStore();
+    private TestCluster cluster;
+    private TestCluster.Node n1;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        cluster = new TestCluster(directory, builder -> {
+            Repositories.StoreOpener usual = builder.opener.orElseThrow();
+            return builder.opener(
+                            location -> location.toString().equals(TwoLocations.UP) ? other : usual.open(location))
+                    .retryFor(Outages.MAX_DURATION);
+        });
+        n1 = cluster.node("n1");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        cluster.close();
+    }
+
+    private String backUp(String location) {
+        return jobIdOf(n1.post("/backup?wait=0", TwoLocations.body("b1", location, "")));
+    }
+
+    private String restore(String location, String table) {
+        return jobIdOf(n1.post(
+                "/restore",
+                TwoLocations.body(
+                        "b1", location, ",\"restore_mode\":\"overwrite\",\"table_names\":[\"" + table + "\"]")));
+    }
+
+    private void assertOvertakes(Hang hang, Supplier<String> first, Supplier<String> second) {
+        String waiting;
+        try (hang) {
+            cluster.node("n2").store.setHook(hang);
+            waiting = first.get();
+            hang.awaitRequest();
+            String job = second.get();
+            await().pollInterval(Duration.ofMillis(100)).until(() -> {
+                cluster.clock.advance(Duration.ofSeconds(1));
+                return n1.job(job).string("state").equals("completed");
+            });
+            assertThat(n1.job(waiting).optionalString("finished_at")).isEmpty();
+        }
+        assertThat(n1.await(waiting, "completed").object("result").string("status"))
+                .isEqualTo("completed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CREATE,shard-", "READ,''"})
+    void aBackupGoesOn(Operation operation, String prefix) {
+        assertOvertakes(Hang.at(operation, prefix), () -> backUp(TwoLocations.DOWN), () -> backUp(TwoLocations.UP));
+    }
+
+    @Test
+    void aRestoreGoesOn() {
+        n1.await(backUp(TwoLocations.DOWN), "completed");
+        n1.await(backUp(TwoLocations.UP), "completed");
+
+        assertOvertakes(
+                Hang.at(Operation.READ, "shard-"),
+                () -> restore(TwoLocations.DOWN, "lower"),
+                () -> restore(TwoLocations.UP, "upper"));
+    }
+}
