@@ -174,7 +174,7 @@ public final class TaskQueue implements AutoCloseable {
 
     /** Returns a task with its current progress. Takes no lock. */
     public Optional<Task> find(TaskId id) {
-        return index.find(id).map(workers::withProgress);
+        return index.find(id).map(workers::shown);
     }
 
     /** Returns a page of tasks, the newest first. Takes no lock. */
@@ -183,8 +183,7 @@ public final class TaskQueue implements AutoCloseable {
         Stream<Task> candidates = query.before().map(id -> newest.tailMap(id, false)).orElse(newest).values().stream();
         return candidates
                 .filter(task -> query.state().map(task.state()::equals).orElse(true))
-                .limit(query.limit())
-                .map(workers::withProgress)
+                .limit(query.limit()).map(workers::shown)
                 .toList();
     }
 

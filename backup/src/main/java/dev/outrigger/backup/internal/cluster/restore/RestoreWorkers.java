@@ -39,6 +39,7 @@ final class RestoreWorkers {
     private static final Log LOG = Log.of("outrigger.backup");
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
     private static final int MAX_OBSTACLE_CHARS = 900;
+private static final String SILENT = "The store of backups does not answer. Check the store, and the connection of this member to it.";
 
     private final Executor staging;
     private final Executor others;
@@ -152,9 +153,10 @@ final class RestoreWorkers {
     }
 
     /** Returns why the work for a restore has failed, for clients; empty if it has made progress since. */
-    Optional<String> obstacle(RestoreId restore) {
-        return Optional.ofNullable(obstacles.get(restore));
-    }
+    synchronized Optional<String> obstacle(RestoreId restore) {
+boolean isSilent = busy.values().stream().anyMatch(work -> work.key.restore().equals(restore) && work.watch.isStalled());
+return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.of(SILENT) : Optional.empty());
+}
 
     /** Stops staging for tables that are not wanted any more. */
     synchronized void stopUnless(Predicate<Staging> wanted) {
@@ -274,8 +276,8 @@ final class RestoreWorkers {
         @Override
         public void waiting(String reason) {
             waits = true;
-            watch.setFailing(true);
-            obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
+obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
+watch.setFailing(true);
             LOG.warn(
                     "Restore {}: table {} waits, and then continues where it is. {}",
                     key.restore(),
