@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.SeriesId;
@@ -69,6 +70,8 @@ public final class BackupAttempt {
     private BackupSnapshots snapshots = new BackupSnapshots();
 
     private Optional<ClearTextGuard> guard = Optional.empty();
+    private Optional<Stamp> stamp = Optional.empty();
+    private RestoreFence fence = RestoreFence.NONE;
 
     public BackupAttempt(
             BackupContext context,
@@ -94,6 +97,16 @@ public final class BackupAttempt {
         guard = Optional.of(newGuard);
     }
 
+    /** Sets what the manifest says about the data of the node. Called before the attempt runs. */
+    public void stampWith(Stamp newStamp) {
+        stamp = Optional.of(newStamp);
+    }
+
+    /** Lets restores stop the backup. Called before the attempt runs. */
+    public void fenceBy(RestoreFence newFence) {
+        fence = newFence;
+    }
+
     /** Writes the backup as {@link #run(BackupSnapshots)} does, and keeps no snapshot for another attempt. */
     public BackupOutcome run() throws IOException, BackupConflictException {
         try (BackupSnapshots own = new BackupSnapshots()) {
@@ -117,6 +130,7 @@ public final class BackupAttempt {
         snapshots = kept;
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
+            fence.beforeReading(() -> ownLock().isPresent());
             BackupLock lock = acquireLock(admit());
             existing = existing(); // Committed and unlocked between the first read and the lock.
             if (existing.isEmpty()) {
@@ -145,6 +159,7 @@ public final class BackupAttempt {
             Optional<Instant> lockedUntil = series.requirePieces(
                     tables, snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards()));
             control.throwIfStopped();
+            fence.beforeCommit();
             Manifest manifest = newManifest(tables, lock.sequence(), lockedUntil);
             Manifest decided = commit(manifest);
             BackupOutcome outcome = outcome(decided);
@@ -155,7 +170,7 @@ public final class BackupAttempt {
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
                 abort();
-            } else {
+            } else if (e.reason() == JobStoppedException.Reason.CLOSING) {
                 recordCompleted(lock);
             }
             throw e;
@@ -285,7 +300,7 @@ public final class BackupAttempt {
         return new Manifest(
                 request.id(),
                 request.requestedAt(),
-                Optional.of(new BackupOrigin(context.writer(), sequence, request.rule())),
+                Optional.of(new BackupOrigin(context.writer(), sequence, request.rule(), stamp)),
                 context.product(),
                 request.token(),
                 complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -37,6 +38,7 @@ public final class BackupTask extends JobAttempt {
     private final MaintenanceService maintenance;
     private final Optional<ClearTextGuard> guard;
     private final Optional<String> whyLate;
+    private final BackupTurn turn;
 
     /**
      * @param guard empty if backups in clear are always allowed
@@ -57,6 +59,7 @@ public final class BackupTask extends JobAttempt {
         this.maintenance = maintenance;
         this.guard = guard;
         this.whyLate = whyLate;
+        this.turn = new BackupTurn(services, control);
         control.retryDuring(services.outages());
     }
 
@@ -87,6 +90,11 @@ public final class BackupTask extends JobAttempt {
                 request.location(),
                 outcome.outcome().label());
         services.toolRestores().backedUp();
+        services.filledTables()
+                .look(outcome.tables().stream()
+                        .filter(table -> table.error().isEmpty())
+                        .map(ManifestTable::name)
+                        .toList());
         services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
         services.metrics()
                 .recordResult(request.location(), outcome.status(), outcome.lockedUntil(), outcome.increment());
@@ -108,8 +116,10 @@ public final class BackupTask extends JobAttempt {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
             // Holds a lock that routes and health checks need.
-            services.replacement().beforeBackup(repository.retrying(Retries.NONE));
-            BackupOutcome outcome = attempt.run(snapshots);
+            attempt.stampWith(services.replacement()
+                    .beforeBackup(
+                            repository.retrying(Retries.NONE), request.tables().isEmpty()));
+            BackupOutcome outcome = runInTurn(attempt, snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())
                     : outcome;
@@ -126,6 +136,52 @@ public final class BackupTask extends JobAttempt {
                 snapshots.close();
             }
         }
+    }
+
+    private BackupOutcome runInTurn(BackupAttempt attempt, BackupSnapshots snapshots)
+            throws IOException, BackupConflictException, TaskFailure {
+        attempt.fenceBy(turn);
+        try {
+            return attempt.run(snapshots);
+        } catch (JobStoppedException e) {
+            if (e.reason() != JobStoppedException.Reason.RESTORING) {
+                throw e;
+            }
+            control.yieldIf(() -> false);
+            Optional<String> restore = turn.postpone();
+            if (restore.isPresent() && control.mayWait()) {
+                throw TaskFailure.waiting(
+                        "The backup waits for " + restore.get()
+                                + ". It begins by itself when the restored tables are in place.",
+                        e);
+            }
+            snapshots.close();
+            attempt.abort();
+            throw restore.isEmpty()
+                    ? overtaken()
+                    : failed(
+                            "{}",
+                            "The backup has waited longer than maxWait for " + restore.get()
+                                    + ". Request it again when the restored tables are in place.");
+        }
+    }
+
+    /** Only the schedule begins again. An operator would take the new data for that of the time of the request. */
+    private TaskFailure overtaken() {
+        String cause =
+                "The backup was discarded, since its tables may have been restored or lost after it was requested.";
+        if (request.requester() != BackupRequest.Requester.SCHEDULE
+                || services.policies().paused()) {
+            return failed("{}", cause + " To save the present data, request a new backup.");
+        }
+        new BackupService(services, writer).submitAgain(request);
+        control.save(SavedOutcome.begunAgain());
+        return TaskFailure.terminal(cause + " A new job takes its place, so there is nothing to do.");
+    }
+
+    @Override
+    protected void ended() {
+        services.order().release(control.task().id());
     }
 
     private BackupAttempt at(BackupRepository repository) throws IOException, RejectedRequestException {

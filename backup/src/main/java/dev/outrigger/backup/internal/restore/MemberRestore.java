@@ -153,8 +153,9 @@ public final class MemberRestore {
             }
             metadataCache.put(key, metadata);
         }
-        requireNoExistingTable(plan, table); // The last check: the table may go live after this.
         control.awaitSlot();
+        requireNoExistingTable(plan, table); // The last check: the table may go live after this.
+        control.throwIfStopped();
         plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.withStaged(self, local)));
     }
 
