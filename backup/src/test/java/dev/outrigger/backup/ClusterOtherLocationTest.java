@@ -79,16 +79,19 @@ class ClusterOtherLocationTest {
     }
 
     @Test
-void aCoordinatorGivesWayIfItsRequestIsPendingBehindThatOfAnother() {
-Hang hang = Hang.at(Operation.CREATE, "shard-");
-assertOvertakes(hang, () -> {
-cluster.node("n3").post("/backup?wait=0", TwoLocations.body("b0", TwoLocations.DOWN, ""));
-hang.awaitRequest();
-return backUp(TwoLocations.DOWN);
-}, () -> backUp(TwoLocations.UP));
-}
+    void aCoordinatorGivesWayIfItsRequestIsPendingBehindThatOfAnother() {
+        Hang hang = Hang.at(Operation.CREATE, "shard-");
+        assertOvertakes(
+                hang,
+                () -> {
+                    cluster.node("n3").post("/backup?wait=0", TwoLocations.body("b0", TwoLocations.DOWN, ""));
+                    hang.awaitRequest();
+                    return backUp(TwoLocations.DOWN);
+                },
+                () -> backUp(TwoLocations.UP));
+    }
 
-@Test
+    @Test
     void aRestoreGoesOn() {
         n1.await(backUp(TwoLocations.DOWN), "completed");
         n1.await(backUp(TwoLocations.UP), "completed");

@@ -183,7 +183,8 @@ public final class TaskQueue implements AutoCloseable {
         Stream<Task> candidates = query.before().map(id -> newest.tailMap(id, false)).orElse(newest).values().stream();
         return candidates
                 .filter(task -> query.state().map(task.state()::equals).orElse(true))
-                .limit(query.limit()).map(workers::shown)
+                .limit(query.limit())
+                .map(workers::shown)
                 .toList();
     }
 

@@ -291,16 +291,21 @@ final class TaskWorkers {
     }
 
     /**
- * Returns a task as clients see it. One that is pending behind a stalled task waits for the same store. From that, its coordinator learns
- * to give way too.
- */
-Task shown(Task stored) {
-boolean isBehind = index.dueTimes().isDue(stored.id()) && running.values().stream().filter(TaskAttempt::isStalled).map(TaskAttempt::task)
-.anyMatch(other -> other.type().equals(stored.type()) && shareLocation(stored, other));
-return isBehind ? TaskTransitions.withProgress(stored, stored.attempts(), WaitPhase.STORE.addTo(stored.progress())) : withProgress(stored);
-}
+     * Returns a task as clients see it. One that is pending behind a stalled task waits for the same store. From that, its coordinator learns
+     * to give way too.
+     */
+    Task shown(Task stored) {
+        boolean isBehind = index.dueTimes().isDue(stored.id())
+                && running.values().stream()
+                        .filter(TaskAttempt::isStalled)
+                        .map(TaskAttempt::task)
+                        .anyMatch(other -> other.type().equals(stored.type()) && shareLocation(stored, other));
+        return isBehind
+                ? TaskTransitions.withProgress(stored, stored.attempts(), WaitPhase.STORE.addTo(stored.progress()))
+                : withProgress(stored);
+    }
 
-boolean isIdle() {
+    boolean isIdle() {
         return running.isEmpty();
     }
 

@@ -39,7 +39,8 @@ final class RestoreWorkers {
     private static final Log LOG = Log.of("outrigger.backup");
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
     private static final int MAX_OBSTACLE_CHARS = 900;
-private static final String SILENT = "The store of backups does not answer. Check the store, and the connection of this member to it.";
+    private static final String SILENT =
+            "The store of backups does not answer. Check the store, and the connection of this member to it.";
 
     private final Executor staging;
     private final Executor others;
@@ -154,9 +155,10 @@ private static final String SILENT = "The store of backups does not answer. Chec
 
     /** Returns why the work for a restore has failed, for clients; empty if it has made progress since. */
     synchronized Optional<String> obstacle(RestoreId restore) {
-boolean isSilent = busy.values().stream().anyMatch(work -> work.key.restore().equals(restore) && work.watch.isStalled());
-return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.of(SILENT) : Optional.empty());
-}
+        boolean isSilent =
+                busy.values().stream().anyMatch(work -> work.key.restore().equals(restore) && work.watch.isStalled());
+        return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.of(SILENT) : Optional.empty());
+    }
 
     /** Stops staging for tables that are not wanted any more. */
     synchronized void stopUnless(Predicate<Staging> wanted) {
@@ -276,8 +278,8 @@ return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.
         @Override
         public void waiting(String reason) {
             waits = true;
-obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
-watch.setFailing(true);
+            obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
+            watch.setFailing(true);
             LOG.warn(
                     "Restore {}: table {} waits, and then continues where it is. {}",
                     key.restore(),
