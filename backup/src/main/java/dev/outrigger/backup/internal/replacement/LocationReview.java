@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.replacement;
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
@@ -87,7 +88,10 @@ final class LocationReview {
      */
     List<BackupEntry> run(BackupRepository repository, boolean afresh) throws IOException {
         try {
-            lock.lockInterruptibly();
+            StoreWatch.current().call(() -> { // Its holder may hang with the store.
+                lock.lockInterruptibly();
+                return true;
+            });
         } catch (InterruptedException e) {
             throw Interrupts.toIoException(e);
         }

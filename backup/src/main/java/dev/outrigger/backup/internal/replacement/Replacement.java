@@ -244,8 +244,11 @@ public final class Replacement {
         changed();
         List<IOException> failures = new ArrayList<>();
         for (Location location : locations()) {
-            try (BackupRepository repository = repositories.open(location)) {
-                review(repository, false);
+            try {
+                repositories.ask(location, repository -> {
+                    review(repository, false);
+                    return true;
+                });
             } catch (IOException e) {
                 failures.add(e);
             } catch (RejectedRequestException e) {
