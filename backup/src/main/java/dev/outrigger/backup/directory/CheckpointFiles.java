@@ -77,7 +77,7 @@ final class CheckpointFiles {
     /** No failure, since an open action may import the files from where the checkpoint has them. */
     private void warnOfMoved(String name) {
         warnings.add("The checkpoint of table " + table.name + " has " + quoted(name) + " in another directory."
-                + " After a restore, the engine may not find its files, and start empty."
+                + " After a restore, the engine may not find that file, and start without some or all of its data."
                 + " The application's developer must let the checkpoint action write each file to the path"
                 + " that it has within the table.");
     }

@@ -107,14 +107,15 @@ final class LiveSurvey {
         return identities.contains(identity);
     }
 
-    /** Returns a live file that the copy has in another directory, unless some file of the copy is where a live one is. */
+    /** Returns a live file that the copy lacks, but has in a directory where the table has no file of that name. */
     Optional<String> findMoved(List<String> copied) {
-        if (copied.stream().anyMatch(this::isFile)) {
-            return Optional.empty();
-        }
-        Set<String> lastNames = copied.stream().map(LiveSurvey::lastName).collect(toSet());
+        Set<String> inCopy = Set.copyOf(copied);
+        Set<String> lastNames = copied.stream()
+                .filter(name -> !isFile(name))
+                .map(LiveSurvey::lastName)
+                .collect(toSet());
         return byName.keySet().stream()
-                .filter(name -> isFile(name) && lastNames.contains(lastName(name)))
+                .filter(name -> isFile(name) && !inCopy.contains(name) && lastNames.contains(lastName(name)))
                 .min(Comparator.naturalOrder());
     }
 

@@ -128,8 +128,15 @@ class CheckpointTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CURRENT, true", "app/db/CURRENT, true", "db/CURRENT, false", "CURRENT rows, false", "dump, false"})
-    void aCopyWithAllFilesInOtherDirectoriesGetsAWarning(String names, boolean warns) throws Exception {
+    @CsvSource({
+        "CURRENT, true",
+        "app/db/CURRENT, true",
+        "db/CURRENT, false",
+        "CURRENT rows, true",
+        "CURRENT db/CURRENT, false",
+        "dump, false"
+    })
+    void aCopyWithAFileInAnotherDirectoryGetsAWarning(String names, boolean warns) throws Exception {
         engine.host.write("orders/db/CURRENT", "live");
         DirectoryTables tables = engine.open((table, copy) -> {
             for (String name : names.split(" ")) {

@@ -2,18 +2,24 @@ package dev.outrigger.example.hosts;
 
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import org.apache.lucene.index.IndexFileNames;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.Env;
+import org.rocksdb.OptionsUtil;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
@@ -33,8 +39,21 @@ final class Recipes {
                 try (Checkpoint checkpoint = Checkpoint.create(database)) {
                     checkpoint.createCheckpoint(directory.toString());
                 }
+                requireNoWalDir(Path.of(database.getName()), directory);
             }
         });
+    }
+
+    /** A checkpoint has the write-ahead log beside the other files, so a restored database must look for it there. */
+    static void requireNoWalDir(Path database, Path checkpoint) throws IOException, RocksDBException {
+        String options = OptionsUtil.getLatestOptionsFileName(checkpoint.toString(), Env.getDefault());
+        Properties values = new Properties();
+        values.load(new StringReader(Files.readString(checkpoint.resolve(options))));
+        String walDir = values.getProperty("wal_dir", "");
+        if (!walDir.isEmpty() && !Files.isSameFile(Path.of(walDir), database)) {
+            throw new IllegalStateException("A database with the wal_dir " + walDir + " cannot be restored."
+                    + " Stop its writes, flush all column families, and open it without that option.");
+        }
     }
 
     static DirectoryTablesBuilder sqlite(DirectoryTablesBuilder tables, Function<TableName, Path> files) {
