@@ -96,7 +96,7 @@ final class DataDirectoryLock implements Closeable {
                 LOG.warn(
                         "Cannot lock the data directory {}: {}."
                                 + " This process goes on without the lock, so make sure that no other node or backup tool"
-                                + " uses the directory.",
+                                + " uses the directory. On a file system without locks, the tool restores only with --allow-unlocked.",
                         shown,
                         IoCause.of(e).clause(),
                         e);

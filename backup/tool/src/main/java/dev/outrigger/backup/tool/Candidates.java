@@ -1,16 +1,26 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The backups that a failed restore offers instead: the newest few, and the newest against which nothing speaks. Used by one thread, once. */
+/**
+ * The backups that a failed restore offers instead: a few of the newest, and one against which nothing speaks.
+ *
+ * <p>The tool remembers nothing between runs, so its advice must not lead back to a backup that has failed. After damage it therefore
+ * offers older backups. If none of them will do, it offers a newer one that it has verified. Used by one thread, once.
+ */
 final class Candidates {
 
     private static final int NEWEST = 5;
@@ -45,11 +55,16 @@ final class Candidates {
     static Candidates find(OpenLocation at, WriterHistory history, Objections objections, Optional<BackupId> excluded)
             throws IOException {
         Candidates candidates = new Candidates(at, history, objections);
-        for (PastBackup backup : history.backups()) {
-            if (backup.refusal().isEmpty() && !excluded.equals(Optional.of(backup.id()))) {
-                candidates.consider(backup);
-            }
+        List<PastBackup> all = history.backups();
+        int failed =
+                excluded.map(all.stream().map(PastBackup::id).toList()::indexOf).orElse(-1);
+        for (PastBackup older : all.subList(failed + 1, all.size())) {
+            candidates.consider(older, false);
         }
+        for (int newer = 0; newer < failed && candidates.best().isEmpty(); newer++) {
+            candidates.consider(all.get(newer), true);
+        }
+        candidates.found.sort(Comparator.comparingInt(candidate -> all.indexOf(candidate.backup())));
         return candidates;
     }
 
@@ -78,9 +93,12 @@ final class Candidates {
                         .field("doubt", candidate.doubt().orElse(null))));
     }
 
-    private void consider(PastBackup backup) throws IOException {
-        if (found.size() < NEWEST || best().isEmpty()) {
+    private void consider(PastBackup backup, boolean verifies) throws IOException {
+        if (backup.refusal().isEmpty() && (found.size() < NEWEST || best().isEmpty())) {
             Optional<String> doubt = doubt(backup);
+            if (doubt.isEmpty()) {
+                doubt = findDamage(backup, verifies);
+            }
             if (found.size() < NEWEST || doubt.isEmpty()) {
                 found.add(new Candidate(backup, doubt));
             }
@@ -101,6 +119,25 @@ final class Candidates {
                         && isDamaged(content.series().get())
                 ? Optional.of("not verified, in a damaged series")
                 : Optional.empty();
+    }
+
+    private Optional<String> findDamage(PastBackup backup, boolean verifies) throws IOException {
+        boolean mayShare = backup.content()
+                .flatMap(PastBackup.Content::series)
+                .filter(at.damage()::isIn)
+                .isPresent();
+        if (!mayShare && !verifies) {
+            return Optional.empty();
+        }
+        try {
+            Manifest manifest = at.repository().manifests().existing(backup.id());
+            if (mayShare && at.damage().affects(at.repository(), manifest)) {
+                return Optional.of("damaged");
+            }
+            return verifies && !at.isIntact(manifest) ? Optional.of("damaged or unreadable") : Optional.empty();
+        } catch (BadManifestException | RejectedRequestException | StoreException | ToolException e) {
+            return Optional.of("could not be checked"); // That must hide neither the damage nor the other candidates.
+        }
     }
 
     private boolean isDamaged(SeriesId series) throws IOException {

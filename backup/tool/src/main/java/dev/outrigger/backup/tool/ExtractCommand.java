@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.verify.BackupPart;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -69,10 +70,23 @@ final class ExtractCommand extends LocationCommand {
             if (selection.isShard() && Extraction.canBeDirectory(parts.get(0).table())) {
                 metadata(at, parts.get(0).table(), output).ifPresent(extraction::describe);
             }
+            if (mayLoadCodeFrom(directory)) {
+                Reading.loadZstd(directory.toRealPath());
+            }
             reading.inParallel(extraction, invocation);
             reading.requireIntact(output);
             extraction.complete();
         }
+    }
+
+    /** Root must not run a file that the owner of a directory could replace. */
+    private static boolean mayLoadCodeFrom(Path directory) throws IOException {
+        for (Path above = directory.toRealPath(); above != null && StoppedNode.isRoot(); above = above.getParent()) {
+            if (!Files.getOwner(above).getName().equals("root")) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A shard alone is the way to save the files of a table whose metadata is lost, so that is no failure. */

@@ -12,6 +12,8 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
+import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.verify.PartReceiver;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
@@ -32,6 +34,7 @@ final class OpenLocation {
     private final KeyArguments.Decrypting decrypting;
     private final Output output;
     private final Invocation invocation;
+    private final FoundDamage damage = new FoundDamage();
 
     OpenLocation(ReadOnlyStores stores, Location location, KeyArguments keys, Output output, Invocation invocation) {
         this.invocation = invocation;
@@ -44,6 +47,18 @@ final class OpenLocation {
 
     Location location() {
         return location;
+    }
+
+    FoundDamage damage() {
+        return damage;
+    }
+
+    /** Reads every byte of a backup. */
+    boolean isIntact(Manifest backup) throws IOException {
+        output.note("Verifying backup " + backup.id().clientId() + ", to find one that is intact.");
+        Reading reading = new Reading(this, backup, BackupPart.of(backup));
+        reading.inParallel(PartReceiver.NONE, invocation);
+        return !reading.hasFindings();
     }
 
     /** To a store, a directory that is missing has no backups yet. To an operator, it is a typing error or a disk that is not mounted. */

@@ -63,7 +63,10 @@ final class Reading {
     }
 
     private void read(PartReceiver receiver, Progress progress, int parallelShards) throws IOException {
-        loadZstd();
+        // Metadata is not compressed, and a restore reads it before it has a directory.
+        if (parts.stream().anyMatch(part -> part.shard().isPresent())) {
+            loadZstd(Path.of(System.getProperty("java.io.tmpdir")));
+        }
         BackupRepository repository = at.repositoryForDownload();
         try {
             new Verification(repository, progress, Throttle.NONE, parallelShards)
@@ -78,14 +81,16 @@ final class Reading {
         }
     }
 
-    private static void loadZstd() {
+    /** A command that writes calls this first with its directory, which is used if the temporary one cannot be. */
+    static void loadZstd(Path fallback) {
         try {
-            ZstdNativeLibrary.load(Path.of(System.getProperty("java.io.tmpdir")));
+            ZstdNativeLibrary.load(fallback);
         } catch (UnsupportedLibraryException e) {
             throw new ToolException(
                     ExitCode.FAILED,
                     "The native library of zstd cannot be loaded from the temporary directory. Run java with"
-                            + " -Djava.io.tmpdir=DIRECTORY, for a directory that can be written and is not mounted noexec.",
+                            + " -Djava.io.tmpdir=DIRECTORY, for a directory that can be written and is not mounted noexec,"
+                            + " such as the state directory of the node.",
                     e);
         }
     }
@@ -166,6 +171,7 @@ final class Reading {
         public void ended(BackupPart part, Optional<DamagedFile> damage) throws IOException {
             damage.ifPresent(file -> findings.put(
                     part.file().name(), new Finding(part, file.state().label(), file.reason(), Optional.empty())));
+            damage.ifPresent(at.damage()::add);
             receiver.ended(part, damage);
         }
 

@@ -12,6 +12,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -82,6 +83,7 @@ final class Restoration {
                         && missing.contains(part.table().name()))
                 .toList();
         requireSpace(shards.stream().mapToLong(part -> part.table().rawBytes()).sum());
+        Reading.loadZstd(tables.own());
         Reading reading = new Reading(at, backup, shards);
         reading.inParallel(staged.receiver(descriptions, output), invocation);
         if (reading.hasFindings()) {
@@ -90,8 +92,9 @@ final class Restoration {
     }
 
     private void requireSpace(long needed) throws IOException {
-        long usable = Files.getFileStore(tables.own()).getUsableSpace();
-        if (usable < needed) {
+        FileStore volume = Files.getFileStore(tables.own());
+        long usable = volume.getUsableSpace();
+        if (usable < needed && volume.getTotalSpace() > 0) { // Some file systems report no sizes at all.
             throw new ToolException(
                     ExitCode.TARGET,
                     "The restore needs " + Wording.size(needed) + ", but the volume of " + TypedPaths.show(tables.own())

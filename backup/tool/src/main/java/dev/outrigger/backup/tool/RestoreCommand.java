@@ -57,6 +57,9 @@ final class RestoreCommand {
             description = "Succeeds without restoring if the location answers and has no backups at all.")
     private boolean ifAnyBackup;
 
+    @Option(names = "--allow-unlocked", description = "Restores even if the file system of DIRECTORY has no locks.")
+    private boolean allowsUnlocked;
+
     String location() {
         return location;
     }
@@ -69,6 +72,9 @@ final class RestoreCommand {
         output.fields(json -> json.field("directory", TypedPaths.show(directory)));
         boolean refusesTables = !replace && !ifEmpty;
         try (StoppedNode node = StoppedNode.find(directory, isOneTable, refusesTables, source.location(), steps)) {
+            if (allowsUnlocked) {
+                node.allowUnlocked();
+            }
             new RestoreRun(new RestoreRun.Options(request, replace, ifEmpty), source, node, output, invocation, steps)
                     .run();
         } catch (StoreException e) {

@@ -14,6 +14,7 @@ import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.text.Sentences;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,7 @@ final class StoppedNode implements AutoCloseable {
     private final StoppedTables tables;
 
     private @Nullable LockFile lock;
+    private boolean allowsUnlocked;
 
     /**
      * Fails if a process uses the directory.
@@ -234,11 +236,27 @@ final class StoppedNode implements AutoCloseable {
         return File.separatorChar == '/' && "root".equals(System.getProperty("user.name"));
     }
 
+    /** Lets {@link #lock} succeed on a file system without locks. A lock that another process has still counts. */
+    void allowUnlocked() {
+        allowsUnlocked = true;
+    }
+
     /** Creates the directory of the library, and locks it until {@link #close}. */
     void lock() throws IOException {
         if (lock == null) {
             DurableFile.createDirectories(tables.own());
-            lock = take(tables.own(), false);
+            try {
+                lock = take(tables.own(), false);
+            } catch (AccessDeniedException e) {
+                throw e; // The node of another user may have the lock.
+            } catch (IOException e) {
+                if (!allowsUnlocked) {
+                    throw ToolException.unwritable(
+                            directory,
+                            e,
+                            "If its file system has no locks, make sure that no node or other restore uses it, and add --allow-unlocked.");
+                }
+            }
         }
     }
 

@@ -129,6 +129,33 @@ class RestoreChoiceTest extends ChoiceTestBase {
     }
 
     @Test
+    void theAdviceNeverLeadsBackToADamagedBackup() throws Exception {
+        backup("b1");
+        damagedBackups("b2", "b3");
+
+        Run second = follow(refused(ExitCode.DAMAGED, "To restore b2")).failed(ExitCode.DAMAGED, "To restore b1");
+
+        assertThat(restored(follow(second))).isEqualTo("b1");
+    }
+
+    @Test
+    void aNewerBackupIsRecommendedOnlyIfItIsIntact() throws Exception {
+        damagedBackups("b1", "b2");
+        tool(INIT + " b1").failed(ExitCode.DAMAGED, "damaged or unreadable", "one of them all the same");
+
+        backup("b3");
+        damagedBackups("b4");
+        assertThat(restored(follow(tool(INIT + " b1")))).isEqualTo("b3");
+    }
+
+    private void damagedBackups(String... ids) throws Exception {
+        for (String id : ids) {
+            backup(id);
+            TestBackups.flipByte(backups.directory.resolve("shard-0-users-" + id + ".tar.zst"));
+        }
+    }
+
+    @Test
     void aNewestManifestThatCannotBeUsedIsNeverSkipped() throws Exception {
         backup("b1");
         backup("b2");

@@ -1,0 +1,48 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.PieceName;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.Piece;
+import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The damaged pieces that this run of the tool has met. The tool cannot record them at the location. Safe for use by many threads. */
+final class FoundDamage {
+
+    private final Set<PieceName> pieces = ConcurrentHashMap.newKeySet();
+
+    void add(DamagedFile file) {
+        Piece.namedBy(file.reason()).ifPresent(pieces::add);
+    }
+
+    boolean isIn(SeriesId series) {
+        return pieces.stream().anyMatch(piece -> piece.series().equals(series));
+    }
+
+    /** Tells whether an incremental backup uses one of the pieces, or has a damaged list. Reads only the lists. */
+    boolean affects(BackupRepository repository, Manifest backup) throws IOException {
+        PieceStore.Check check = piece -> pieces.contains(piece.name()) ? Optional.of("damaged") : Optional.empty();
+        try {
+            for (ManifestTable table : backup.completedTables()) {
+                for (ManifestShard shard : table.shards()) {
+                    if (repository.pieces().findDamage(shard, check).isPresent()) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+}
