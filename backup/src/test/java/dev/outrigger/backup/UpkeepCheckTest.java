@@ -14,12 +14,14 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
+import dev.outrigger.json.JsonObject;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -251,22 +253,46 @@ class UpkeepCheckTest {
     }
 
     @Test
-    void aWriterThatHasLostItsJobPinsItsSeriesUntilAnOperatorAbortsIt() throws Exception {
+    void theBackupOfAnUnknownJobEndsItsSeriesWithAWarningAndFailsNoCheck() throws Exception {
         start(POLICY.incremental(5));
         operator.backUp("b1");
         node.store().setHook(StoreHooks.failing(Operation.COMMIT, "-b2.pieces"));
         operator.run("/backup?wait=0", TestNode.backupRequest("b2", "\"rule\":\"default\""));
         loseStateDirectory();
 
-        operator.advance(DAY);
-        operator.backUp("b3");
+        JsonObject job = operator.run("/backup?wait=0", TestNode.backupRequest("b3", "\"rule\":\"default\""));
+        operator.backUp("b4");
 
-        assertThat(operator.listed("series").values()).doesNotHaveDuplicates();
-        assertFailsAlsoAfterARestart(
-                "keeps the unused data", "DELETE /api/v1/backups/b2?unfinished=true&location=" + TEST_LOCATION);
+        assertThat(job.object("result").optionalStrings("warnings").orElseThrow())
+                .anyMatch(text -> text.endsWith("DELETE /api/v1/backups/b2?unfinished=true&location=" + TEST_LOCATION));
+        Map<String, String> series = operator.listed("series");
+        assertThat(series.get("b3")).isNotEqualTo(series.get("b1")).isEqualTo(series.get("b4"));
+        operator.advance(DAY.multipliedBy(2));
+        assertThat(leftAlone()).containsExactly("b2");
+        assertThat(check()).isEmpty();
 
         operator.delete("b2", "&unfinished=true");
-        assertThat(check()).isEmpty();
+        assertThat(leftAlone()).isEmpty();
+    }
+
+    @Test
+    void anUnfinishedBackupOfAKnownJobDoesNotEndItsSeries() throws Exception {
+        start(POLICY.incremental(5));
+        operator.backUp("b1");
+        node.store().setHook(StoreHooks.failing(Operation.COMMIT, "-b2.pieces"));
+        operator.run("/backup?wait=0", TestNode.backupRequest("b2", "\"rule\":\"default\""));
+
+        operator.backUp("b3");
+
+        Map<String, String> series = operator.listed("series");
+        assertThat(series.get("b3")).isEqualTo(series.get("b1"));
+    }
+
+    private List<String> leftAlone() {
+        return operator.run("/gc")
+                .object("result")
+                .optionalStrings("left_alone")
+                .orElseThrow();
     }
 
     @Test
@@ -292,12 +318,11 @@ class UpkeepCheckTest {
         assertThatThrownBy(other.attempt(slow, "node-2", "b1")::run).isInstanceOf(StoreException.class);
 
         operator.advance(Duration.ofHours(23));
-        operator.run("/gc");
-        assertThat(check()).isEmpty();
+        assertThat(leftAlone()).isEmpty();
         operator.advance(Duration.ofHours(2));
-        operator.run("/gc");
 
-        assertFailsAlsoAfterARestart("Node node-2 is writing it", "DELETE /api/v1/backups/b1?unfinished=true");
+        assertThat(leftAlone()).containsExactly("b1");
+        assertThat(check()).isEmpty();
     }
 
     @Test

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,6 +70,7 @@ public final class BackupAttempt {
     private BackupSnapshots snapshots = new BackupSnapshots();
 
     private Optional<ClearTextGuard> guard = Optional.empty();
+    private Predicate<LockRecord> isOfUnknownJob = lock -> false;
 
     public BackupAttempt(
             BackupContext context,
@@ -87,6 +89,14 @@ public final class BackupAttempt {
         this.jobId = jobId;
         this.control = control;
         this.backupCommit = repository.commitOf(request.id(), context);
+    }
+
+    /** Keeps the backup out of a series in which a job that this node does not have is unfinished. Called before the attempt runs. */
+    public void avoidSeriesOf(Predicate<String> isUnknownJob) {
+        // A member of a cluster knows only its own jobs. A single node should know all jobs of its writer.
+        isOfUnknownJob =
+                lock -> (writer instanceof LocalTableWriter || lock.nodeId().equals(context.nodeId()))
+                        && isUnknownJob.test(lock.jobId());
     }
 
     /** Lets a guard refuse the backup if this node has no recipients. Called before the attempt runs. */
@@ -131,7 +141,7 @@ public final class BackupAttempt {
             repository.index().add(context.writer(), lock.sequence(), request.id());
             AttemptContext attempt =
                     new AttemptContext(context, request, repository, lock, snapshots, new BackupSize(control), control);
-            BackupSeries series = new BackupSeries(attempt);
+            BackupSeries series = new BackupSeries(attempt, isOfUnknownJob);
             List<ManifestTable> tables;
             do { // A second time only in a new series, which has no backup that could be damaged.
                 series.join();

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.create;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The steps that an attempt has in addition if its backup is incremental. They do nothing for a whole one. Used by one thread. */
 final class BackupSeries {
@@ -30,8 +32,10 @@ final class BackupSeries {
 
     private final AttemptContext attempt;
     private final BackupRepository repository;
+    private final Predicate<LockRecord> isOfUnknownJob;
 
-    BackupSeries(AttemptContext attempt) {
+    BackupSeries(AttemptContext attempt, Predicate<LockRecord> isOfUnknownJob) {
+        this.isOfUnknownJob = isOfUnknownJob;
         this.attempt = attempt;
         this.repository = attempt.repository();
     }
@@ -57,8 +61,8 @@ final class BackupSeries {
             return Optional.empty();
         }
         attempt.lock().refresh();
-        SeriesChoice choice =
-                new SeriesChoice(attempt.context(), repository, request.id(), attempt::warn, attempt.control());
+        SeriesChoice choice = new SeriesChoice(
+                attempt.context(), repository, request.id(), attempt::warn, isOfUnknownJob, attempt.control());
         SeriesId chosen = choice.choose(
                 request.rule().orElseThrow(),
                 length,

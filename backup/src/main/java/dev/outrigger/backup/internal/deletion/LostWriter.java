@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.deletion;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.series.IdleWriter;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import java.util.function.Function;
  * @param evidence why it seems to be gone, for people
  * @param remedy has the request that aborts the backup
  */
-public record LostWriter(String evidence, String remedy) {
+record LostWriter(String evidence, String remedy) {
 
     /**
      * Looks at the lock of a backup without a manifest.
@@ -24,13 +23,11 @@ public record LostWriter(String evidence, String remedy) {
      * @param jobs tells the state of a job of this node
      * @return empty if the writer is at work, or is a job of this node
      */
-    public static Optional<LostWriter> find(
+    static Optional<LostWriter> find(
             BackupContext context, BackupRepository repository, Function<String, WriterState> jobs, StoredLock lock)
             throws IOException {
-        String abort = "send "
-                + Repositories.withLocation(
-                        context.request("DELETE", "/backups/" + lock.id().clientId()) + "?unfinished=true",
-                        repository.location());
+        IdleWriter idle = new IdleWriter(repository, lock.id());
+        String abort = "send " + idle.abortRequest(context);
         Optional<LockRecord> owner = lock.lock();
         if (owner.isPresent() && owner.get().nodeId().equals(context.nodeId())) {
             String job = owner.get().jobId();
@@ -40,8 +37,7 @@ public record LostWriter(String evidence, String remedy) {
                             "Unless another process with the node id " + context.nodeId() + " is writing it, " + abort))
                     : Optional.empty();
         }
-        return new IdleWriter(repository, lock.id())
-                .since(owner.flatMap(LockRecord::series), context.clock().instant())
+        return idle.since(owner.flatMap(LockRecord::series), context.clock().instant())
                 .map(written -> new LostWriter(
                         owner.map(known -> "Node " + known.nodeId()).orElse("An unknown node")
                                 + " is writing it, but has recorded no progress since " + written,

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -108,6 +109,7 @@ public final class BackupTask extends JobAttempt {
                 BackupRepository repository = services.repositories().open(request.location(), control)) {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
+            attempt.avoidSeriesOf(job -> maintenance.writerState(job) == WriterState.UNKNOWN);
             // Holds a lock that routes and health checks need.
             services.replacement().beforeBackup(repository.retrying(Retries.NONE));
             BackupOutcome outcome = attempt.run(snapshots);

@@ -105,7 +105,6 @@ public final class GcTask extends MaintenanceTask {
         if (!request.dryRun()) {
             services.metrics().recordAbortedUploads(collected.abortedUploads());
             summary.recordAllPieces(collected.pieceBytes());
-            summary.recordLeftAlone(collected.leftAlone());
             maintenance.lastCollections.put(request.location(), begin);
         }
         return collected;

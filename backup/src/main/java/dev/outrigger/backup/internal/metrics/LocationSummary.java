@@ -36,7 +36,6 @@ public final class LocationSummary {
     private volatile Optional<CompletedRehearsal> rehearsal = Optional.empty();
     private volatile Duration longestRestore = Duration.ZERO;
     private volatile long orphans;
-    private volatile List<BackupId> leftAlone = List.of();
     private final AtomicLong changes = new AtomicLong();
 
     record FileCounts(long missing, long corrupt) {
@@ -82,15 +81,6 @@ public final class LocationSummary {
     public synchronized void recordCollection(BackupTotals all, long orphanFiles) {
         totals = all.get();
         orphans = orphanFiles;
-    }
-
-    /** Records the backups whose files the last garbage collection has not dared to remove. */
-    public void recordLeftAlone(List<BackupId> backups) {
-        leftAlone = List.copyOf(backups);
-    }
-
-    public List<BackupId> leftAlone() {
-        return leftAlone;
     }
 
     /** Records that a job may have changed which backups exist, or which of them are good. */

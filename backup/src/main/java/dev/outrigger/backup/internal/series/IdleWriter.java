@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.series;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RepositoryFile;
@@ -7,6 +8,7 @@ import dev.outrigger.backup.internal.names.RunId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +39,12 @@ public record IdleWriter(BackupRepository repository, BackupId backup) {
         return written.isPresent() && series.isPresent() && hasPieceAfter(series.get(), limit)
                 ? Optional.empty()
                 : written;
+    }
+
+    /** Returns the request that aborts the backup, for messages. */
+    public String abortRequest(BackupContext context) {
+        return Repositories.withLocation(
+                context.request("DELETE", "/backups/" + backup.clientId()) + "?unfinished=true", repository.location());
     }
 
     /** The lock file is written only between tables, and one table can take days. */

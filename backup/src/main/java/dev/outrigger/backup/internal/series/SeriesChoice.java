@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
@@ -14,6 +15,7 @@ import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.store.Expiry;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -41,20 +44,26 @@ public final class SeriesChoice {
     private final BackupRepository repository;
     private final BackupId id;
     private final Consumer<String> warnings;
+    private final Predicate<LockRecord> isOfUnknownJob;
     private final JobControl control;
     private Optional<SeriesId> withLostFile = Optional.empty();
 
-    /** @param warnings receives what keeps each backup from sharing pieces */
+    /**
+     * @param warnings receives what keeps a backup from sharing pieces, if an operator can act on it
+     * @param isOfUnknownJob tells whether a lock of this writer belongs to a job that it does not have
+     */
     public SeriesChoice(
             BackupContext context,
             BackupRepository repository,
             BackupId id,
             Consumer<String> warnings,
+            Predicate<LockRecord> isOfUnknownJob,
             JobControl control) {
         this.context = context;
         this.repository = repository;
         this.id = id;
         this.warnings = warnings;
+        this.isOfUnknownJob = isOfUnknownJob;
         this.control = control;
     }
 
@@ -166,19 +175,35 @@ public final class SeriesChoice {
     /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */
     private Optional<String> whyPinned(SeriesId series, Set<SeriesFile.Member> members) throws IOException {
         for (SeriesFile.Member member : members) {
-            if (repository.stat(new BackupNames(member.id()).manifest()).isEmpty()) {
-                // The own lock file tells the time of the store.
-                Optional<Instant> now = repository.modifiedAt(new RepositoryFile.LockName(id));
-                if (now.isPresent()
-                        && new IdleWriter(repository, member.id())
-                                .since(Optional.of(series), now.get())
-                                .isPresent()) {
-                    return Optional.of(
-                            "has the unfinished backup " + member.id().clientId() + ", which nobody continues");
-                }
+            if (repository.stat(new BackupNames(member.id()).manifest()).isEmpty() && mayNeverEnd(member)) {
+                String name = member.id().clientId();
+                // A copy of this node may be writing it, so only an operator may abort it.
+                warnings.accept(
+                        "The unfinished backup " + name + " keeps the unused data of its series from being removed,"
+                                + " so this backup begins a new series. Unless another process is still writing " + name
+                                + ", send "
+                                + new IdleWriter(repository, member.id()).abortRequest(context));
+                return Optional.of("has the unfinished backup " + name + ", which may never end");
             }
         }
         return Optional.empty();
+    }
+
+    private boolean mayNeverEnd(SeriesFile.Member member) throws IOException {
+        if (repository
+                .locks()
+                .readOrMalformed(member.id())
+                .flatMap(StoredLock::lock)
+                .filter(isOfUnknownJob)
+                .isPresent()) {
+            return true;
+        }
+        // The own lock file tells the time of the store.
+        Optional<Instant> now = repository.modifiedAt(new RepositoryFile.LockName(id));
+        return now.isPresent()
+                && new IdleWriter(repository, member.id())
+                        .since(Optional.of(member.series()), now.get())
+                        .isPresent();
     }
 
     /** The store may have taken the result of a verification, and refused or lost the mark. */

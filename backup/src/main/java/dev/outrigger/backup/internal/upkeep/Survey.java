@@ -1,8 +1,6 @@
 package dev.outrigger.backup.internal.upkeep;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.deletion.LostWriter;
-import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -10,8 +8,6 @@ import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.retention.KeepSettings;
 import dev.outrigger.backup.internal.retention.Retention;
 import dev.outrigger.backup.internal.retention.UnreadableKeepRecordException;
@@ -27,8 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Finds the stoppages that the files at one location show. Only reads. Used by one thread, once. */
@@ -45,17 +39,14 @@ final class Survey {
     private final BackupContext context;
     private final BackupRepository repository;
     private final Location location;
-    private final Function<String, WriterState> jobs;
     private final List<Stoppage> found = new ArrayList<>();
     private final Set<TableName> tables = new HashSet<>();
 
-    /** @param jobs tells the state of a job of this node */
-    Survey(JobServices services, BackupRepository repository, Function<String, WriterState> jobs) {
+    Survey(JobServices services, BackupRepository repository) {
         this.services = services;
         this.context = services.backup();
         this.repository = repository;
         this.location = repository.location();
-        this.jobs = jobs;
     }
 
     List<Stoppage> run() throws IOException {
@@ -74,8 +65,6 @@ final class Survey {
     }
 
     private void findInBackups() throws IOException {
-        // The garbage collection lists the whole location, so it also knows the backups of other writers.
-        Set<BackupId> unfinished = new TreeSet<>(services.metrics().at(location).leftAlone());
         boolean hasRule = services.policies().retention(location).isPresent();
         try {
             List<WriterBackup> backups = new WriterBackups(context, repository, context.writer()).read();
@@ -84,8 +73,6 @@ final class Survey {
             if (hasRule) {
                 findHolds(backups);
             }
-            repository.index().entries(context.writer()).forEach(entry -> unfinished.add(entry.id()));
-            backups.forEach(backup -> unfinished.remove(backup.id()));
         } catch (BadManifestException e) {
             if (hasRule || hasKnownDamage()) {
                 addUnreadable(
@@ -94,9 +81,6 @@ final class Survey {
                                 : "The node cannot tell whether damaged backups were replaced",
                         e);
             }
-        }
-        for (BackupId id : unfinished) {
-            findLostWriter(id);
         }
     }
 
@@ -180,24 +164,5 @@ final class Survey {
                 .map(value -> "once with " + key + "=" + value + " to return to the value in the host's code. " + key
                         + "=none removes that value too")
                 .orElse("once with " + key + "=none if you have removed the setting on purpose");
-    }
-
-    private void findLostWriter(BackupId id) throws IOException {
-        // A whole backup keeps only its own files. If the lock is unreadable, the backup may be of either kind.
-        Optional<StoredLock> lock = repository
-                .locks()
-                .readOrMalformed(id)
-                .filter(stored ->
-                        stored.lock().map(known -> known.series().isPresent()).orElse(true));
-        if (lock.isPresent() && repository.manifests().state(id) == StoredManifests.State.ABSENT) {
-            LostWriter.find(context, repository, jobs, lock.get())
-                    .ifPresent(lost -> found.add(new Stoppage(
-                            "The unfinished backup " + id.clientId() + " at " + location + " keeps "
-                                    + (lock.get().lock().isPresent()
-                                            ? "the unused data of its incremental series"
-                                            : "its files")
-                                    + " from being removed. " + lost.evidence(),
-                            lost.remedy())));
-        }
     }
 }

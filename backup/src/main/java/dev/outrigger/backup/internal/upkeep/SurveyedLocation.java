@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.upkeep;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.jobs.JobServices;
 import dev.outrigger.backup.internal.jobs.MaintenanceRequest;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Repeats the {@link Survey} of one location, each time on a new thread, since a disk or a store may hang. While the location fails, the last
@@ -33,7 +31,6 @@ final class SurveyedLocation {
 
     private final Location location;
     private final JobServices services;
-    private final Function<String, WriterState> jobs;
     private final LostTables lostTables;
 
     // Guarded by this.
@@ -44,11 +41,9 @@ final class SurveyedLocation {
     private long dueAt;
     private boolean closed;
 
-    SurveyedLocation(
-            Location location, JobServices services, Function<String, WriterState> jobs, LostTables lostTables) {
+    SurveyedLocation(Location location, JobServices services, LostTables lostTables) {
         this.location = location;
         this.services = services;
-        this.jobs = jobs;
         this.lostTables = lostTables;
     }
 
@@ -83,7 +78,7 @@ final class SurveyedLocation {
     private void survey() {
         Optional<List<Stoppage>> found = Optional.empty();
         try (BackupRepository repository = services.repositories().open(location)) {
-            Survey survey = new Survey(services, repository, jobs);
+            Survey survey = new Survey(services, repository);
             found = Optional.of(survey.run());
             lostTables.update(location, survey.tables());
         } catch (IOException | RejectedRequestException e) {

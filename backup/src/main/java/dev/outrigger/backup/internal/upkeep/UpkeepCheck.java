@@ -70,7 +70,7 @@ public final class UpkeepCheck implements HealthCheck {
         List<Location> ofPolicies = services.policies().locations();
         this.locations = (ofPolicies.isEmpty() ? roots : ofPolicies)
                 .stream()
-                        .map(location -> new SurveyedLocation(location, services, maintenance::writerState, lostTables))
+                        .map(location -> new SurveyedLocation(location, services, lostTables))
                         .toList();
         this.unlessPaused = RecurringJob.of(services.policies());
         this.started = started;

@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,9 +41,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LostVolumesTest {
 
     private static final String WRITER = "shop-0";
+    private static final String WITH_RULE = ",\"rule\":\"default\"";
 
     private Path home;
     private Path volume;
+    private ReentrantLock writeLock;
     private Path location;
     private Map<String, String> variables;
 
@@ -245,9 +249,70 @@ class LostVolumesTest {
         assertThat(file("users")).hasContent("second");
     }
 
+    @Test
+    void theAdviceSkipsAllBackupsThatShareACorruptPiece() throws Exception {
+        List<Path> shared = new ArrayList<>();
+        run(policy().incremental(10), node -> {
+            write("users", "first");
+            backUp(node, "good", WITH_RULE);
+            write("users", "a row\n".repeat(500_000));
+            backUp(node, "b1", WITH_RULE);
+            backUp(node, "b2", WITH_RULE);
+        });
+        for (String line : Files.readAllLines(files("shard-0-users-b2.*pieces").get(0))) {
+            if (line.contains("~b1~")) {
+                shared.add(location.resolve(line.substring(0, line.indexOf(' '))));
+            }
+        }
+        Files.write(shared.get(0), new byte[(int) Files.size(shared.get(0))]);
+        loseVolume();
+
+        assertThat(init(3)).containsPattern("b1 \\([^)]*damaged\\)").contains("To restore good");
+        init(0, "good");
+        assertThat(file("users")).hasContent("first");
+    }
+
+    /** To the restored pod, an original that stands still looks like one that has lost its volume. */
+    @Test
+    void aRestoredPodIsHealthyAndLeavesTheBackupOfAnUnknownJobAlone() throws Exception {
+        BackupPolicy policy = policy().incremental(10);
+        write("users", "first");
+        run(policy, original -> {
+            backUp(original, "b1", WITH_RULE);
+            CompletableFuture<Void> unfinished;
+            ReentrantLock stall = writeLock;
+            stall.lock();
+            try (CapturedLog log = new CapturedLog()) {
+                unfinished = CompletableFuture.runAsync(() -> backUp(original, "b2", WITH_RULE));
+                await().until(stall::hasQueuedThreads);
+                loseVolume();
+                init(0);
+                run(policy, restored -> {
+                    await().until(() -> log.text().contains("DELETE /api/v1/backups/b2?unfinished=true"));
+                    backUp(restored, "b3", WITH_RULE);
+                    assertThat(restored.json("/api/v1/backups?location=" + location.toUri())
+                                    .objects("backups"))
+                            .extracting(backup -> backup.string("series"))
+                            .hasSize(2)
+                            .doesNotHaveDuplicates();
+                    await().untilAsserted(
+                                    () -> assertThat(restored.json("/health").string("status"))
+                                            .isEqualTo("healthy"));
+                });
+            } finally {
+                stall.unlock();
+            }
+            unfinished.get();
+        });
+        loseVolume();
+        init(0, "b2");
+        assertThat(file("users")).hasContent("first");
+    }
+
     /** Each new file system has {@code lost+found}. */
     private Path loseVolume() throws IOException {
         volume = Files.createTempDirectory(home, "volume");
+        writeLock = new ReentrantLock();
         Files.createDirectories(volume.resolve("data/lost+found"));
         return volume;
     }
@@ -289,7 +354,9 @@ class LostVolumesTest {
     }
 
     private void run(BackupPolicy policy, Life life) throws Exception {
+        ReentrantLock lock = writeLock;
         try (DirectoryTables tables = DirectoryTables.builder(volume.resolve("data"), table -> {}, table -> {})
+                        .writeLock(table -> lock)
                         .open();
                 OpsSidecar sidecar = OpsSidecar.builder(WRITER)
                         .listen("127.0.0.1", 0)
