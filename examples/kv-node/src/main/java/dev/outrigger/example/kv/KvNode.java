@@ -34,7 +34,8 @@ public final class KvNode {
             return;
         }
         try {
-            Options options = Options.parse(Settings.fromEnvironment(System.getenv()), arguments);
+            Options options =
+                    Options.parse(Settings.fromEnvironment(System.getenv(), List.of(BackupWriter.SETTING)), arguments);
             setLogDirectory(options.data());
             new KvNode(options).run();
         } catch (UsageException

@@ -77,7 +77,9 @@ public final class Node implements AutoCloseable {
         workers.start();
         Observability observability = new Observability(store, workers);
         Optional<Keystore> secrets = secrets(store.directory().path());
-        Consumer<BackupsBuilder> operatorSettings = builder -> builder.settings(options.settings());
+        BackupWriter.checkWait(options, store.directory().path());
+        Consumer<BackupsBuilder> operatorSettings =
+                builder -> BackupWriter.applyTo(builder.settings(options.settings()), options.settings());
         Backups backups = closer.register(
                 "backups",
                 NodeBackups.open(

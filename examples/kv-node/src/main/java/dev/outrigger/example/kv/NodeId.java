@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -30,16 +31,24 @@ public final class NodeId {
      * @throws IOException if the id can be neither read nor written
      */
     public static String loadOrCreate(Path data, String product) throws IOException {
-        Path file = data.resolve(FILE_NAME);
+        Optional<String> known = load(data);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        String id = product + "-" + UUID.randomUUID();
+        // A crash leaves no file or a complete one.
+        Path temporary = data.resolve("." + FILE_NAME + ".tmp");
+        Files.writeString(temporary, id + "\n", US_ASCII, CREATE, TRUNCATE_EXISTING, WRITE, DSYNC);
+        Files.move(temporary, data.resolve(FILE_NAME), ATOMIC_MOVE);
+        return id;
+    }
+
+    static Optional<String> load(Path data) throws IOException {
         try {
-            return Files.readString(file, US_ASCII).strip();
+            return Optional.of(
+                    Files.readString(data.resolve(FILE_NAME), US_ASCII).strip());
         } catch (NoSuchFileException e) {
-            String id = product + "-" + UUID.randomUUID();
-            // A crash leaves no file or a complete one.
-            Path temporary = data.resolve("." + FILE_NAME + ".tmp");
-            Files.writeString(temporary, id + "\n", US_ASCII, CREATE, TRUNCATE_EXISTING, WRITE, DSYNC);
-            Files.move(temporary, file, ATOMIC_MOVE);
-            return id;
+            return Optional.empty();
         }
     }
 }

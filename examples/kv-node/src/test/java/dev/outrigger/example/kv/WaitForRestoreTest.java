@@ -1,0 +1,90 @@
+package dev.outrigger.example.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.settings.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The wait for a restore protects a node that loses its data directory, or the node says why it cannot. */
+@Tag("slow")
+class WaitForRestoreTest {
+
+    private static final String WAIT = "backup-wait-for-restore";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aNodeWithAWriterNameIsUnreadyUntilItsDataIsBack() throws Exception {
+        Map<String, String> settings = Map.of(WAIT, "true", BackupWriter.SETTING, "kv-0", "backup-roots", root());
+        String request = "{\"backup_id\":\"b1\",\"location\":\"" + root() + "\"";
+        try (Node node = node("lost", settings)) {
+            RunningNode running = node.start();
+            AdminClient admin = new AdminClient(running.opsAddress().getPort());
+            await().until(() -> admin.get("/ready").statusCode() == 200);
+            ask(running, "SET foo bar");
+            admin.complete("POST", "/api/v1/backup?wait=0", request + "}");
+        }
+        try (Node node = node("new", settings)) {
+            RunningNode running = node.start();
+            AdminClient admin = new AdminClient(running.opsAddress().getPort());
+            await().until(() -> admin.get("/api/v1/status").body().contains("DELETE /api/v1/replacement"));
+            assertThat(admin.get("/ready").body()).contains("gate:" + WAIT);
+
+            admin.complete("POST", "/api/v1/restore", request + ",\"restore_mode\":\"overwrite\"}");
+
+            await().until(() -> admin.get("/ready").statusCode() == 200);
+            assertThat(ask(running, "EXISTS foo")).contains("1");
+        }
+    }
+
+    @Test
+    void withoutThatNameANewDataDirectoryIsRefusedAtEachStart() throws Exception {
+        for (int start = 0; start < 2; start++) {
+            try (Node node = node("new", Map.of(WAIT, "true", "backup-roots", root()))) {
+                assertThatThrownBy(node::start).hasMessageContaining("Set OUTRIGGER_BACKUP_WRITER");
+            }
+        }
+    }
+
+    @Test
+    void aNodeThatHasItsDataStartsAndSaysWhatItWouldLose() throws Exception {
+        try (Node node = node("data", Map.of())) {
+            node.start();
+        }
+        String id = NodeId.load(directory.resolve("data")).orElseThrow();
+        try (CapturedLog log = new CapturedLog();
+                Node node = node("data", Map.of(WAIT, "true"))) {
+            node.start();
+
+            assertThat(log.text()).contains("Set OUTRIGGER_BACKUP_WRITER to " + id, "Set --backup-root");
+        }
+    }
+
+    private String root() throws Exception {
+        return Files.createDirectories(directory.resolve("backups")).toUri().toString();
+    }
+
+    private Node node(String data, Map<String, String> settings) throws UsageException {
+        return new Node(Options.parse(
+                Settings.of(settings, List.of(BackupWriter.SETTING)),
+                "--port=0",
+                "--ops-port=0",
+                "--token=" + AdminClient.TOKEN,
+                "--data=" + directory.resolve(data)));
+    }
+
+    private static String ask(RunningNode node, String command) {
+        try (RespConnection connection = new RespConnection(node.respAddress().getPort())) {
+            return connection.ask(command);
+        }
+    }
+}
