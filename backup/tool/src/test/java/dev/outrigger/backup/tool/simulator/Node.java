@@ -48,8 +48,8 @@ final class Node {
         this.clock = world.clock;
         volume.starts.add(clock.instant());
         if (world.isHostBusy) {
- stall.after(0);
-}
+            stall.after(0);
+        }
         tables = DirectoryTables.builder(volume.data(), table -> {}, table -> open(table.value()))
                 .open();
         for (String table : volume.tables) {
