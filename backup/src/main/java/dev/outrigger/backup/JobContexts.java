@@ -18,6 +18,7 @@ import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.replacement.FilledTables;
+import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.replacement.OtherMembers;
 import dev.outrigger.backup.internal.replacement.PresentData;
 import dev.outrigger.backup.internal.replacement.Replacement;
@@ -53,6 +54,7 @@ final class JobContexts {
             ObjectStores stores,
             JobStores jobStores,
             TaskQueue queue,
+            Topology.Factory topology,
             OtherMembers members,
             Supplier<LibraryNames> names) {
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
@@ -93,7 +95,7 @@ final class JobContexts {
                 settings.policies,
                 metrics,
                 new RestoreGate(),
-                new JobOrder(queue, jobStores.plans(), settings.placement),
+                new JobOrder(queue, jobStores.plans(), topology::address),
                 replacement,
                 jobStores.toolRestores(),
                 filledTables(settings, locations, data),

@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.schedule.LatestBackups;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.http.Route;
 import dev.outrigger.ops.SidecarContext;
@@ -84,6 +85,11 @@ public final class ClusterMember implements Topology {
         @Override
         public int workers() {
             return 2 + MAX_FOLLOWED_RESTORES;
+        }
+
+        @Override
+        public Optional<NodeAddress> address() {
+            return Optional.of(cluster.placement().self());
         }
 
         @Override

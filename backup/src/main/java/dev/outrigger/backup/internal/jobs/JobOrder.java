@@ -8,8 +8,8 @@ import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.PlanStore;
-import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +39,7 @@ public final class JobOrder {
     private final TaskQueue queue;
     private final RestorePlans plans;
     private final BackupClaims claims;
-    private final Optional<ShardPlacement> placement;
+    private final Supplier<Optional<NodeAddress>> self;
 
     /** The jobs of this node whose claims are revoked, or will be when the plan store answers. */
     private final Set<TaskId> revoked = ConcurrentHashMap.newKeySet();
@@ -49,12 +50,12 @@ public final class JobOrder {
     /** The backups that an earlier version has begun without a claim. They continue after the upgrade. */
     private final Set<TaskId> inherited = ConcurrentHashMap.newKeySet();
 
-    /** @param placement empty on a single node */
-    public JobOrder(TaskQueue queue, PlanStore store, Optional<ShardPlacement> placement) {
+    /** @param self returns the address by which others know this node, if there are others */
+    public JobOrder(TaskQueue queue, PlanStore store, Supplier<Optional<NodeAddress>> self) {
         this.queue = queue;
         this.plans = new RestorePlans(store);
         this.claims = new BackupClaims(store);
-        this.placement = placement;
+        this.self = self;
         unfinishedBackups()
                 .filter(job -> job.fencingToken() > 0
                         && BackupRequest.decode(job.payload()).requester() == Requester.UNKNOWN)
@@ -134,8 +135,8 @@ public final class JobOrder {
 
     /** Tells whether this node has the job of a claim, or has lost it. */
     public boolean isOwn(BackupClaim claim) {
-        return claim.member().equals(placement.map(ShardPlacement::self))
-                || placement.isEmpty()
+        return claim.member().equals(self.get())
+                || self.get().isEmpty()
                 || queue.find(claim.job()).isPresent();
     }
 
@@ -144,7 +145,7 @@ public final class JobOrder {
         BackupClaim claim = new BackupClaim(
                 job.id(),
                 PlanStore.ABSENT,
-                placement.map(ShardPlacement::self),
+                self.get(),
                 Set.copyOf(request.tables()),
                 request.requester() != Requester.SCHEDULE,
                 Set.of(),
@@ -183,7 +184,7 @@ public final class JobOrder {
     /** Returns the restores that may change a table without first reading the claims again. On a single node, only a job does that. */
     List<RestorePlan> restores() throws IOException {
         return plans.list().plans().stream()
-                .filter(plan -> !plan.isDraft() && (placement.isPresent() || !hasEnded(plan)))
+                .filter(plan -> !plan.isDraft() && !(plan.isLocal() && hasEnded(plan)))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.schedule.LatestBackups;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.http.Route;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
@@ -30,6 +31,11 @@ public interface Topology {
         /** Returns how many workers its tasks need beyond those of a single node. */
         default int workers() {
             return 0;
+        }
+
+        /** Returns the address by which other members know this node. */
+        default Optional<NodeAddress> address() {
+            return Optional.empty();
         }
 
         Topology create(JobServices services, LatestBackups latest);

@@ -49,7 +49,7 @@ class JobOrderTest {
                 new BackupId("b1"), Location.parse("s3://bucket"), List.of(), "token", Instant.EPOCH, Optional.empty());
         job = queue.enqueue(TaskRequest.of(BackupTask.TYPE, new String(request.encode(), UTF_8)))
                 .id();
-        order = new JobOrder(queue, plans, Optional.empty());
+        order = new JobOrder(queue, plans, Optional::empty);
         order.update();
     }
 

@@ -1,12 +1,12 @@
 package dev.outrigger.example.raft;
 
-import java.time.Duration;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -23,12 +23,14 @@ class RestoreDuringBackupTest {
     @Test
     void theBackupHasTheDataThatTheRestoreReplaces(@TempDir Path directory) throws Exception {
         // The rate does not limit restores, so a restore that did not wait would overtake the backup.
-        try (ClusterProcesses cluster = new ClusterProcesses(directory, List.of("n1", "n2", "n3"), List.of()).startAll(List.of("OUTRIGGER_BACKUP_BYTES_PER_SECOND=100000"), List.of())) {
+        try (ClusterProcesses cluster = new ClusterProcesses(directory, List.of("n1", "n2", "n3"), List.of())
+                .startAll(List.of("OUTRIGGER_BACKUP_BYTES_PER_SECOND=100000"), List.of())) {
             BackupClient client = new BackupClient(cluster, "file://" + directory.resolve("data/backups"));
             assertCompletes(client, "n1", client.startBackup("n1", "yesterday"));
             for (int key = 0; key < KEYS; key++) {
                 String command = "SET key-" + key + " " + value(key);
-                await().pollDelay(Duration.ZERO).until(() -> RespConnection.askOnce(cluster.resp("n1"), command), "+OK"::equals);
+                await().pollDelay(Duration.ZERO)
+                        .until(() -> RespConnection.askOnce(cluster.resp("n1"), command), "+OK"::equals);
             }
 
             String backup = client.startBackup("n1", "safety");
