@@ -93,10 +93,9 @@ public final class BackupAttempt {
 
     /** Keeps the backup out of a series in which a job that this node does not have is unfinished. Called before the attempt runs. */
     public void avoidSeriesOf(Predicate<String> isUnknownJob) {
-        // A member of a cluster knows only its own jobs. A single node should know all jobs of its writer.
-        isOfUnknownJob =
-                lock -> (writer instanceof LocalTableWriter || lock.nodeId().equals(context.nodeId()))
-                        && isUnknownJob.test(lock.jobId());
+        Predicate<LockRecord> shouldBeKnown =
+                lock -> writer.isOnlyNode() || lock.nodeId().equals(context.nodeId());
+        isOfUnknownJob = shouldBeKnown.and(lock -> isUnknownJob.test(lock.jobId()));
     }
 
     /** Lets a guard refuse the backup if this node has no recipients. Called before the attempt runs. */

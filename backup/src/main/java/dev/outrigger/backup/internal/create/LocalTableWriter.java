@@ -21,6 +21,11 @@ import java.util.TreeMap;
 public final class LocalTableWriter implements TableWriter {
 
     @Override
+    public boolean isOnlyNode() {
+        return true;
+    }
+
+    @Override
     public List<TableName> tables(BackupContext context) throws Exception {
         return context.source().tables();
     }

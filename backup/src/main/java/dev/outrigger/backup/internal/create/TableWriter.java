@@ -47,4 +47,9 @@ public interface TableWriter {
         return "There is no table '" + table
                 + "'. Check its name in table_names. If it was dropped, nothing needs doing.";
     }
+
+    /** Tells whether this node makes all backups of its writer. A member of a cluster does not know the jobs of the others. */
+    default boolean isOnlyNode() {
+        return false;
+    }
 }
