@@ -337,7 +337,8 @@ public final class Backups implements Extension, AutoCloseable {
     private List<Route> routes(SidecarContext sidecar) {
         names = LibraryContext.namesIn(sidecar);
         LibraryContext.watchIn(sidecar, queue.pauses());
-        services.repositories().checks().relieve(sidecar::lane);
+        Runnable addThread = () -> sidecar.lane().addSpareThread();
+        services.repositories().checks().relieve(addThread, () -> sidecar.lane().removeSpareThread());
         // Not in a start hook: requests and the hooks of the host may come before that.
         compareSettings(LibraryContext.backupSettingsOf(sidecar));
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);

@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.concurrent.DaemonThreadPool;
-import dev.outrigger.ops.LaneExecutor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Runs checks at a store for a caller that must not hang with it. No call of a store can be interrupted safely, so the checks get a thread of
@@ -42,7 +40,9 @@ public final class StoreChecks {
     /** The checks that were given up, and whose threads have not returned. */
     private final Map<StoreWatch, Location> abandoned = new ConcurrentHashMap<>();
 
-    private volatile Optional<Supplier<LaneExecutor>> lane = Optional.empty();
+    private volatile Optional<Lane> lane = Optional.empty();
+
+    private record Lane(Runnable addThread, Runnable removeThread) {}
 
     /** Opens a location and asks it. */
     @FunctionalInterface
@@ -56,8 +56,8 @@ public final class StoreChecks {
     }
 
     /** Sets the lane of requests, whose few threads must stay free for other locations. */
-    public void relieve(Supplier<LaneExecutor> requests) {
-        lane = Optional.of(requests);
+    public void relieve(Runnable addThread, Runnable removeThread) {
+        lane = Optional.of(new Lane(addThread, removeThread));
     }
 
     /**
@@ -99,20 +99,20 @@ public final class StoreChecks {
 
     /** Returns false if the store is silent for too long. */
     private boolean await(DaemonThreadPool thread, StoreWatch watch, Duration timeout) throws InterruptedException {
-        Optional<LaneExecutor> relieved = Optional.empty();
+        Optional<Lane> relieved = Optional.empty();
         try {
             while (!thread.close(POLL)) {
                 if (watch.isSilentFor(timeout)) {
                     return false;
                 }
                 if (relieved.isEmpty() && watch.isSilentFor(SPARE_AFTER)) {
-                    relieved = lane.map(Supplier::get);
-                    relieved.ifPresent(LaneExecutor::addSpareThread);
+                    relieved = lane;
+                    relieved.map(Lane::addThread).ifPresent(Runnable::run);
                 }
             }
             return true;
         } finally {
-            relieved.ifPresent(LaneExecutor::removeSpareThread);
+            relieved.map(Lane::removeThread).ifPresent(Runnable::run);
         }
     }
 
