@@ -134,7 +134,7 @@ public final class Repositories implements BackupRepository.Opener {
         return ask(location, StoreChecks.TIMEOUT, query);
     }
 
-    /** @param timeout how long the store may be silent */
+    /** Opens a repository for a caller that gives up after another time of silence. */
     public <T> T ask(Location location, Duration timeout, BackupRepository.Query<T> query)
             throws IOException, RejectedRequestException {
         return checks.run(
