@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.BackupSnapshots;
 import dev.outrigger.backup.internal.create.ClearTextGuard;
 import dev.outrigger.backup.internal.create.TableWriter;
+import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -115,6 +116,7 @@ public final class BackupTask extends JobAttempt {
                 BackupRepository repository = services.repositories().open(request.location(), control)) {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
+            attempt.avoidSeriesOf(job -> maintenance.writerState(job) == WriterState.UNKNOWN);
             // Holds a lock that routes and health checks need.
             attempt.stampWith(services.replacement()
                     .beforeBackup(

@@ -6,11 +6,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +32,7 @@ final class Volume {
     /** These, and the backups that the rules allow it to adopt. */
     final Set<Backup> mayOwn = new HashSet<>();
 
+    final Set<Backup> made = new HashSet<>();
     final Set<Backup> dismissed = new HashSet<>();
     final Set<Backup> madeSinceAdoption = new HashSet<>();
 
@@ -54,6 +57,11 @@ final class Volume {
     /** How many backups the history had seen at the last restore. */
     int backupsAtRestore;
 
+    final NavigableSet<Instant> starts = new TreeSet<>();
+
+    /** When its node was last seen waiting for a restore, which pauses the schedule. */
+    Instant pausedAt = Instant.EPOCH;
+
     Volume(Path directory) {
         this.directory = directory;
     }
@@ -76,7 +84,7 @@ final class Volume {
 
     /** Notes that the data or the state directory is gone. */
     void becomeNew(Collection<Backup> existing) {
-        Stream.of(owned, mayOwn, dismissed, madeSinceAdoption, older).forEach(Set::clear);
+        Stream.of(owned, mayOwn, made, dismissed, madeSinceAdoption, older).forEach(Set::clear);
         Stream.of(sources, restores, promised).forEach(Map::clear);
         older.addAll(existing);
         needsRestore = true;
@@ -96,6 +104,7 @@ final class Volume {
         copy.tables.retainAll(tables);
         copy.owned.addAll(owned);
         copy.mayOwn.addAll(mayOwn);
+        copy.made.addAll(made);
         copy.dismissed.addAll(dismissed);
         copy.madeSinceAdoption.addAll(madeSinceAdoption);
         copy.older.addAll(older);
@@ -105,6 +114,8 @@ final class Volume {
         copy.moments.addAll(moments);
         copy.needsRestore = needsRestore;
         copy.backupsAtRestore = backupsAtRestore;
+        copy.starts.addAll(starts);
+        copy.pausedAt = pausedAt;
         return copy;
     }
 }
