@@ -183,8 +183,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .locations(JobContexts::locationOf)
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.services = JobContexts.services(
-                settings, stores, jobStores, queue, chosen, this::askMembers, () -> names);
+        this.services = JobContexts.services(settings, stores, jobStores, queue, chosen, this::askMembers, () -> names);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());

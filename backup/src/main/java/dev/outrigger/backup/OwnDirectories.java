@@ -4,6 +4,8 @@ import dev.outrigger.backup.internal.encryption.KeyFile;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.replacement.ReplacementFile;
+import dev.outrigger.backup.internal.replacement.RestoreWait;
+import dev.outrigger.backup.internal.replacement.ToolRestores;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -26,7 +28,9 @@ final class OwnDirectories {
             for (Path directory : JobStores.directories(settings.stateDirectory)) {
                 layout.reserve("the state of backups", directory);
             }
-            layout.reserveFile(settings.stateDirectory.resolve(ReplacementFile.NAME));
+            for (String name : List.of(ReplacementFile.NAME, ToolRestores.NAME, RestoreWait.NAME)) {
+                layout.reserveFile(settings.stateDirectory.resolve(name));
+            }
             for (Location location : locations) {
                 if (location instanceof FileLocation file) {
                     layout.reserve("backups", file.directory());

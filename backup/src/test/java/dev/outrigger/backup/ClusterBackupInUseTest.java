@@ -75,7 +75,7 @@ class ClusterBackupInUseTest {
         String job = restoreWithoutN3();
         cluster.node("n1").post("/jobs/" + job + "/cancel", "");
         awaitNoMarker();
-        assertThat(cluster.plans.list()).isEmpty();
+        assertThat(cluster.plans.ofJobs()).isEmpty();
     }
 
     @Test

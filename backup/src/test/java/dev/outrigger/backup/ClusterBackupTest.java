@@ -99,7 +99,7 @@ class ClusterBackupTest {
             assertThat(node.files(UPPER)).as(node.name).isEqualTo(Map.of("shards/2/c", "c at n3"));
             assertThat(node.tables.leftovers()).as(node.name).isEmpty();
         }
-        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
         Awaitility.await().until(() -> node("n3").isReady());
     }
 
@@ -147,12 +147,12 @@ class ClusterBackupTest {
         node("n1").close();
         node("n3").start();
         Awaitility.await().until(() -> node("n3").files(UPPER).equals(Map.of("shards/2/c", "c at n3")));
-        assertThat(cluster.plans.list()).hasSize(1);
+        assertThat(cluster.plans.ofJobs()).hasSize(1);
         node("n1").start();
         assertThat(node("n1").await(job, "completed").object("result").string("status"))
                 .isEqualTo("completed");
         awaitEverywhere("c at n3");
-        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
     }
 
     @Test
@@ -163,7 +163,7 @@ class ClusterBackupTest {
         node("n1").await(job, "running");
         assertThat(node("n1").post("/jobs/" + job + "/cancel", "")).startsWith("200 ");
         node("n1").await(job, "canceled");
-        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
         for (TestCluster.Node node : cluster.nodes.values()) {
             assertThat(node.files(UPPER)).isEqualTo(Map.of("shards/2/c", "c at " + node.name));
         }

@@ -122,7 +122,7 @@ class ClusterOutageTest {
     }
 
     private void assertThatNoTableIsReplacedAndNothingIsLeft() throws IOException {
-        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
         for (TestCluster.Node node : cluster.nodes.values()) {
             Awaitility.await()
                     .until(() -> node.isReady() && node.tables.leftovers().isEmpty());
@@ -246,19 +246,20 @@ class ClusterOutageTest {
             assertThat(table.string("status")).isEqualTo("completed");
             assertThat(table.string("error")).contains("not yet in place on n3");
         });
-        assertThat(cluster.plans.list()).hasSize(1);
+        assertThat(cluster.plans.ofJobs()).hasSize(1);
         assertThat(TestNode.responseText(node("n1")
                         .send(
                                 Method.DELETE,
                                 "/backups/b1/restores/"
-                                        + cluster.plans.list().get(0).restore() + "?location=" + TestNode.TEST_LOCATION,
+                                        + cluster.plans.ofJobs().get(0).restore() + "?location="
+                                        + TestNode.TEST_LOCATION,
                                 "")))
                 .startsWith("409");
         assertThat(node("n3").isReady()).isFalse();
         node("n3").close();
         node("n3").tables.setListener(StepListener.NONE);
         node("n3").start();
-        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
         assertThat(node("n3").files(TestCluster.LOWER)).containsValues("a at n1", "b at n2");
     }
 
@@ -275,7 +276,7 @@ class ClusterOutageTest {
                     .anyMatch(job -> job.string("state").equals("failed"));
         });
 
-        assertThat(cluster.plans.list()).isEmpty();
+        assertThat(cluster.plans.ofJobs()).isEmpty();
         assertThat(node("n2").files(UPPER)).isEqualTo(Map.of("shards/2/c", "c at n2"));
     }
 

@@ -139,7 +139,7 @@ class ClusterRehearsalTest {
         String restore = jobIdOf(cluster.node("n2")
                 .post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\",\"table_names\":[\"lower\"]")));
         cluster.node("n2").await(restore, "completed");
-        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
         release.countDown();
         assertThat(cluster.node("n1").await(job, "completed").object("result").string("proven_by"))
                 .isEqualTo("restore");
@@ -157,7 +157,7 @@ class ClusterRehearsalTest {
                 .isEqualTo("A restore has priority. This job begins again by itself after it.");
         busy.set(false);
         cluster.node("n2").await(restore, "completed");
-        Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+        Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
         cluster.clock.advance(Duration.ofMinutes(1));
         cluster.node("n1").post("/gc?dry_run=true", LOCATION); // wakes the queue
         assertThat(cluster.node("n1").await(job, "completed").object("result").string("proven_by"))

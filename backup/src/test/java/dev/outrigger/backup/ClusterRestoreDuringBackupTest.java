@@ -106,7 +106,7 @@ class ClusterRestoreDuringBackupTest {
         n3.await(later, "completed");
         assertThat(storedRows("safety")).contains("a today", "b today");
         assertThat(storedRows("later")).contains("a at n1", "b at n2");
-        await().until(() -> cluster.plans.list().isEmpty());
+        await().until(() -> cluster.plans.ofJobs().isEmpty());
     }
 
     @Test

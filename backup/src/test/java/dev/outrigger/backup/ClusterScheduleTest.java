@@ -231,9 +231,8 @@ class ClusterScheduleTest {
         advance(2);
         Awaitility.await().until(() -> count("backup", "completed") == 2);
         assertThat(backups()).hasSize(2);
-        assertThat(cluster.plans.list())
+        assertThat(cluster.plans.ofJobs())
                 .extracting(stored -> stored.restore().value())
-                .filteredOn(name -> !name.equals("clock-deadlines"))
                 .hasSize(2)
                 .allMatch(name -> name.startsWith("clock-"));
     }

@@ -326,7 +326,7 @@ class ForeignBackupsTest {
         mounted = false;
         host.start();
         host.eventually(
-                () -> assertThat(host.state.resolve("lineage.json")).content().doesNotContain("presumed"));
+                () -> assertThat(host.state.resolve(".lineage.json")).content().doesNotContain("presumed"));
         mounted = true;
 
         host.backUp("next");
@@ -384,7 +384,7 @@ class ForeignBackupsTest {
     @ValueSource(strings = {"", "{\"format_version\":2}"})
     void aLineageThatCannotBeReadCostsNoBackup(String content) throws Exception {
         host.close();
-        Files.writeString(host.state.resolve("lineage.json"), content);
+        Files.writeString(host.state.resolve(".lineage.json"), content);
         host.start();
 
         host.backUp("next");

@@ -149,7 +149,7 @@ class LateCancelTest {
             }
             assertThat(coordinator.job(job).string("state")).isEqualTo("completed");
             assertThat(statuses(coordinator.job(job))).containsExactly("completed");
-            Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+            Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
             assertThat(cluster.node("n2").files(TestCluster.UPPER)).isEqualTo(Map.of("shards/2/c", "c at n3"));
         }
     }
@@ -182,7 +182,7 @@ class LateCancelTest {
                                     .flatMap(plan -> plan.tables().stream())
                                     .allMatch(table -> table.state().isSettled()));
             cluster.node("n3").start();
-            Awaitility.await().until(() -> cluster.plans.list().isEmpty());
+            Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty());
             assertThat(cluster.node("n2").files(TestCluster.UPPER)).isEqualTo(Map.of("shards/2/c", "c at n2"));
         }
     }

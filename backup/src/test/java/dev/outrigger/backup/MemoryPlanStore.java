@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Stores plans in memory. They survive the simulated death of a process. */
@@ -32,6 +33,14 @@ public final class MemoryPlanStore implements PlanStore {
     /** Notifies a listener of each later operation. */
     public void setListener(StepListener steps) {
         this.listener = steps;
+    }
+
+    /** Lists all entries but those that a cluster always has. */
+    public List<StoredPlan> ofJobs() throws IOException {
+        return list().stream()
+                .filter(plan -> !Set.of("clock-lineage", "clock-deadlines")
+                        .contains(plan.restore().value()))
+                .toList();
     }
 
     @Override

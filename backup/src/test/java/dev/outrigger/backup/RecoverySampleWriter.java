@@ -67,9 +67,8 @@ final class RecoverySampleWriter {
         host.openTables();
         host.node.install(new TestSidecar());
         host.close();
-        assertThat(host.state.resolve("tool-restores.json"))
-                .content()
-                .doesNotContain("\"superseded\":[]", "\"unsettled\":[]");
+        assertThat(host.state.resolve("tool-restores.json")).content().doesNotContain("\"superseded\":[]");
+        assertThat(host.state.resolve(".lineage.json")).content().contains("presumed");
     }
 
     /** Since the location has the backup of another writer, the node never stops searching there. */

@@ -31,7 +31,7 @@ class RefusedClusterRestoreTest {
 
             assertThat(node.post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")))
                     .startsWith("500 ");
-            assertThat(cluster.plans.list()).isEmpty();
+            assertThat(cluster.plans.ofJobs()).isEmpty();
             Files.move(elsewhere, records);
         }
     }

@@ -393,7 +393,7 @@ class ReplacementTest {
         String state = """
                 {"format_version":1,"since":"2026-12-27T08:00:00.250Z","backed_up":true,"held":["s3://bucket","s3://bucket/backups"],\
                 "clear":["s3://bucket"],"restored":{"location":"s3://bucket/backups","backup_id":"real","tables":["users"]}}""";
-        Files.delete(directory.resolve("ops/lineage.json"));
+        Files.delete(directory.resolve("ops/.lineage.json"));
         Files.writeString(directory.resolve("ops/replacement.json"), state);
         node.store().putIfAbsent(new ObjectName("node-1~hold~000000000001"), new byte[0]);
         node.start();

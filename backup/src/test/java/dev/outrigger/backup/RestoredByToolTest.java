@@ -52,7 +52,7 @@ class RestoredByToolTest {
             if (!host.note().isEmpty() || !node.sidecar.gates.stream().allMatch(ReadinessGate::isOpen)) {
                 throw new IllegalStateException("The node doubts its data: " + host.note());
             }
-            assertThat(host.state.resolve("lineage.json"))
+            assertThat(host.state.resolve(".lineage.json"))
                     .content()
                     .contains("\"sightings\":[],\"adoptions\":[],\"recoveries\":[]");
         });

@@ -68,16 +68,11 @@ public final class JobOrder {
     }
 
     /**
-     * Says that the data of all tables was replaced or lost while the node was stopped. No unfinished backup commits then. Called before the
-     * node takes requests and runs jobs.
+     * Says that the tables were replaced or lost while the node was stopped, after some of its backups were requested. These do not commit.
+     * Called before the node takes requests and runs jobs.
      *
      * @return whether that is stored. Otherwise it holds in this process, which stores it before a backup reads a table
      */
-    public boolean allTablesReplaced() {
-        return tablesReplacedFor(job -> true);
-    }
-
-    /** Says as {@link #allTablesReplaced} does that the tables were replaced after some of the backups were requested. */
     public boolean tablesReplacedFor(Predicate<TaskId> isEarlier) {
         unfinishedBackups().map(Task::id).filter(isEarlier).forEach(revoked::add);
         return revoked.isEmpty() || tryUpdate();

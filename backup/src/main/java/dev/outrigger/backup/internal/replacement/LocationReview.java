@@ -92,10 +92,12 @@ final class LocationReview {
      */
     List<BackupEntry> run(BackupRepository repository, boolean afresh) throws IOException {
         try {
-            StoreWatch.current().call(() -> { // Its holder may hang with the store.
-                lock.lockInterruptibly();
-                return true;
-            });
+            StoreWatch.current()
+                    .call(
+                            () -> { // Its holder may hang with the store.
+                                lock.lockInterruptibly();
+                                return true;
+                            });
         } catch (InterruptedException e) {
             throw Interrupts.toIoException(e);
         }

@@ -28,7 +28,9 @@ import java.util.function.Consumer;
 public final class PresentData implements Ownership {
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final String NAME = "lineage.json";
+
+    /** Hidden, so that no release takes it for data of the host if the state directory lies among the tables. */
+    private static final String NAME = ".lineage.json";
 
     private final Path file;
     private final ReplacementFile newData;

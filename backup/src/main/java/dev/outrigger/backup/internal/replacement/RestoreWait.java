@@ -32,7 +32,7 @@ public final class RestoreWait {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private static final String NAME = "restore-wait.json";
+    public static final String NAME = "restore-wait.json";
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_BYTES = 4096;
 

@@ -38,7 +38,7 @@ public final class ToolRestores {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private static final String NAME = "tool-restores.json";
+    public static final String NAME = "tool-restores.json";
     private static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private final Path file;

@@ -65,7 +65,7 @@ class JobOrderTest {
 
     @Test
     void theLossOfAllTablesRevokesItForLaterProcessesToo() throws IOException {
-        assertThat(order.allTablesReplaced()).isTrue();
+        assertThat(order.tablesReplacedFor(any -> true)).isTrue();
 
         assertThat(storedState()).isEqualTo(BackupClaim.State.REVOKED);
     }
@@ -78,7 +78,7 @@ class JobOrderTest {
                 throw new IOException("down");
             }
         });
-        assertThat(order.allTablesReplaced()).isFalse();
+        assertThat(order.tablesReplacedFor(any -> true)).isFalse();
         plans.setListener(StepListener.NONE);
 
         order.update();

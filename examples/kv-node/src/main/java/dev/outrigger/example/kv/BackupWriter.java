@@ -26,11 +26,7 @@ final class BackupWriter {
         settings.read(SETTING, "a name that no other node has", builder::writer);
     }
 
-    /**
-     * Says why a node that is to wait for a restore would not find its backups. Called before the node gets an id.
-     *
-     * @throws IllegalArgumentException if the node may have lost its data already
-     */
+    /** Says why a node that is to wait for a restore would not find its backups. Called before the node gets an id. */
     static void checkWait(Options options, Path data) throws IOException {
         Settings settings = options.settings();
         if (!settings.value(Setting.BACKUP_WAIT_FOR_RESTORE)
@@ -39,10 +35,10 @@ final class BackupWriter {
             return;
         }
         if (!settings.names().contains(SETTING)) {
-            String id = NodeId.load(data)
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            NAME_IS_LOST + "the writer of its earlier backups, or to a new name if it has none."));
-            LOG.warn("{}{}.", NAME_IS_LOST, id);
+            LOG.warn(
+                    "{}{}.",
+                    NAME_IS_LOST,
+                    NodeId.load(data).orElse("the writer of its earlier backups, or to a new name if it has none"));
         }
         if (options.backups().roots().isEmpty()) {
             LOG.warn(

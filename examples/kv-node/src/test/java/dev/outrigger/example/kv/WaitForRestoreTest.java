@@ -1,7 +1,6 @@
 package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.settings.Settings;
@@ -47,11 +46,12 @@ class WaitForRestoreTest {
     }
 
     @Test
-    void withoutThatNameANewDataDirectoryIsRefusedAtEachStart() throws Exception {
-        for (int start = 0; start < 2; start++) {
-            try (Node node = node("new", Map.of(WAIT, "true", "backup-roots", root()))) {
-                assertThatThrownBy(node::start).hasMessageContaining("Set OUTRIGGER_BACKUP_WRITER");
-            }
+    void withoutThatNameANewNodeSaysThatItCannotWait() throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                Node node = node("new", Map.of(WAIT, "true", "backup-roots", root()))) {
+            node.start();
+
+            assertThat(log.text()).contains("Set OUTRIGGER_BACKUP_WRITER to the writer of its earlier backups");
         }
     }
 
