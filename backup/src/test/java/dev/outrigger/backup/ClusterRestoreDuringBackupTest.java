@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
@@ -167,6 +168,28 @@ class ClusterRestoreDuringBackupTest {
                 .isAfter(start.plus(PeerAccess.of(PeerCredentials.none()).memberTimeout()));
         cluster.members.add("n1");
         assertThat(n1.start().await(backup, "failed").string("last_error")).contains("discarded");
+    }
+
+    @Test
+    void aScheduledBackupPassesARestoreWhoseDownloadsHang() throws Exception {
+        secondShard.release();
+        settings = builder ->
+                builder.policy(BackupPolicy.at(TEST_LOCATION).backupEvery(Duration.ofHours(1), Duration.ZERO));
+        n1.close();
+        n1.start();
+        String restore;
+        try (Hang hang = Hang.at(MemoryStore.Operation.READ, "shard-")) {
+            cluster.nodes.values().forEach(node -> node.store.setHook(hang));
+            restore = jobIdOf(restore());
+            passTimeUntil(() -> n3.job(restore).longValue("waits") > 0);
+
+            cluster.clock.advance(Duration.ofHours(1));
+            n1.post("/gc?dry_run=true", "{\"location\":\"" + TEST_LOCATION + "\"}"); // Wakes the queue.
+
+            await().until(() -> n1.jobs("backup").size() == 2);
+            n1.await(n1.jobs("backup").get(0).string("id"), "completed");
+        }
+        n3.await(restore, "completed");
     }
 
     @Test

@@ -273,6 +273,6 @@ class RestoreDuringBackupTest {
                 .asString(UTF_8)
                 .isEqualToIgnoringWhitespace("""
                         {"format_version":1,"job_id":"%s","member":null,"table_names":["users"],
-                         "requested":true,"after":[],"state":"begun"}""".formatted(backup));
+                         "requested":true,"after":[],"passed":[],"state":"begun"}""".formatted(backup));
     }
 }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param tables empty for all tables
  * @param isRequested whether an operator wants this backup, so that later restores wait for it
  * @param after the restores that were requested before it
+ * @param passed the restores that were stalled when it began, and had replaced none of its tables
  */
 public record BackupClaim(
         TaskId job,
@@ -35,6 +36,7 @@ public record BackupClaim(
         Set<TableName> tables,
         boolean isRequested,
         Set<RestoreId> after,
+        Set<RestoreId> passed,
         State state) {
 
     private static final String PREFIX = RestorePlan.SCHEDULE_PREFIX + "backup-";
@@ -60,12 +62,20 @@ public record BackupClaim(
     }
 
     public BackupClaim with(State next) {
-        return new BackupClaim(job, version, member, tables, isRequested, after, next);
+        return new BackupClaim(job, version, member, tables, isRequested, after, passed, next);
     }
 
-    BackupClaim behind(List<RestorePlan> plans) {
-        Set<RestoreId> earlier = plans.stream().map(RestorePlan::restore).collect(Collectors.toSet());
-        return new BackupClaim(job, version, member, tables, isRequested, earlier, state);
+    BackupClaim behind(Set<RestoreId> more) {
+        Set<RestoreId> earlier = Stream.concat(after.stream(), more.stream()).collect(Collectors.toSet());
+        return new BackupClaim(job, version, member, tables, isRequested, earlier, passed, state);
+    }
+
+    BackupClaim passing(List<RestorePlan> plans) {
+        return new BackupClaim(job, version, member, tables, isRequested, after, ids(plans), state);
+    }
+
+    static Set<RestoreId> ids(List<RestorePlan> plans) {
+        return plans.stream().map(RestorePlan::restore).collect(Collectors.toSet());
     }
 
     /** Returns the tables of a restore that belong to the backup too. */
@@ -91,9 +101,23 @@ public record BackupClaim(
 
     /** Tells whether a restore spoils the backup. One that should have waited does so if an earlier version has run it. */
     boolean isOvertakenBy(RestorePlan plan) {
-        return precedes(plan)
-                ? shared(plan).anyMatch(table -> table.state() == TableState.STAGED || table.state() == TableState.LIVE)
+        return precedes(plan) || passed.contains(plan.restore())
+                ? mayBeChangedBy(plan)
                 : state == State.BEGUN && yieldsTo(plan);
+    }
+
+    /** Tells whether any restore spoils the backup. Of one that it has passed, only the plan shows that it has replaced nothing. */
+    boolean isOvertaken(List<RestorePlan> unfinished) {
+        return !ids(unfinished).containsAll(passed) || unfinished.stream().anyMatch(this::isOvertakenBy);
+    }
+
+    /** Tells whether the backup may begin while a restore is stalled. An operator's may not, since it could not begin again. */
+    boolean mayPass(RestorePlan plan) {
+        return !isRequested && !mayBeChangedBy(plan);
+    }
+
+    private boolean mayBeChangedBy(RestorePlan plan) {
+        return shared(plan).anyMatch(table -> table.state() == TableState.STAGED || table.state() == TableState.LIVE);
     }
 
     /** Names the job for people. */
@@ -111,6 +135,8 @@ public record BackupClaim(
                         tables.stream().map(TableName::value).sorted().toList())
                 .field("requested", isRequested)
                 .strings("after", after.stream().map(RestoreId::value).sorted().toList())
+                .strings(
+                        "passed", passed.stream().map(RestoreId::value).sorted().toList())
                 .field("state", state.name().toLowerCase(Locale.ROOT)));
     }
 
@@ -131,6 +157,7 @@ public record BackupClaim(
                     strings(json, "table_names").map(TableName::new).collect(Collectors.toSet()),
                     json.optionalBoolean("requested").orElse(false),
                     strings(json, "after").map(RestoreId::new).collect(Collectors.toSet()),
+                    strings(json, "passed").map(RestoreId::new).collect(Collectors.toSet()),
                     State.valueOf(json.string("state").toUpperCase(Locale.ROOT))));
         } catch (JsonFormatException | IllegalArgumentException e) {
             return Optional.empty();

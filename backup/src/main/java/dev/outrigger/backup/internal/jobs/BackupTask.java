@@ -154,7 +154,7 @@ public final class BackupTask extends JobAttempt {
             if (restore.isPresent() && control.mayWait()) {
                 throw TaskFailure.waiting(
                         "The backup waits for " + restore.get()
-                                + ". It begins by itself when the restored tables are in place.",
+                                + ". It begins by itself after that restore. If the restore cannot finish, cancel it.",
                         e);
             }
             snapshots.close();

@@ -51,14 +51,18 @@ final class BackupTurn implements RestoreFence {
     }
 
     private void begin(BackupClaim queued, EarlierWork earlier) throws IOException {
-        awaited = order.restores().stream().filter(queued::yieldsTo).findFirst();
-        if (awaited.isPresent()) {
-            throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
+        List<RestorePlan> ahead =
+                order.restores().stream().filter(queued::yieldsTo).toList();
+        for (RestorePlan plan : ahead) {
+            if (!queued.mayPass(plan) || !order.isStalled(plan)) {
+                awaited = Optional.of(plan);
+                throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
+            }
         }
         // That work is older than the claim, as after the retry of an ended job. No restore since then could know of
         // it.
         boolean hasGap = control.task().fencingToken() > 1 && earlier.exists();
-        claims.update(job, claim -> claim.with(hasGap ? State.REVOKED : State.BEGUN));
+        claims.update(job, claim -> claim.passing(ahead).with(hasGap ? State.REVOKED : State.BEGUN));
     }
 
     @Override
@@ -71,7 +75,7 @@ final class BackupTurn implements RestoreFence {
         try {
             List<RestorePlan> restores = order.restores();
             Optional<BackupClaim> claim = claims.read(job).filter(found -> found.state() == State.BEGUN);
-            if (claim.isEmpty() || restores.stream().anyMatch(claim.get()::isOvertakenBy)) {
+            if (claim.isEmpty() || claim.get().isOvertaken(restores)) {
                 claims.revoke(job);
                 throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
             }

@@ -8,13 +8,17 @@ import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.restore.RestorePlans;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +53,9 @@ public final class JobOrder {
 
     /** The backups that an earlier version has begun without a claim. They continue after the upgrade. */
     private final Set<TaskId> inherited = ConcurrentHashMap.newKeySet();
+
+    /** The restores that any thread has first seen after the claim of a job. A slower thread may see some that were requested later. */
+    private final Map<TaskId, Set<RestoreId>> firstSeen = new ConcurrentHashMap<>();
 
     /** @param self returns the address by which others know this node, if there are others */
     public JobOrder(TaskQueue queue, PlanStore store, Supplier<Optional<NodeAddress>> self) {
@@ -110,6 +117,7 @@ public final class JobOrder {
 
     private void update(BackupClaim claim, List<RestorePlan> restores) throws IOException {
         inherited.remove(claim.job());
+        noteSeen(claim.job(), restores);
         Optional<Task> job = queue.find(claim.job());
         if (job.isEmpty() || job.get().state().isFinal()) {
             if (job.isPresent() && !isRevoked(claim.job())) {
@@ -118,9 +126,8 @@ public final class JobOrder {
             remove(claim.job());
         } else if (claim.state() == State.REVOKED
                 || isRevoked(claim.job())
-                || restores.stream()
-                        .anyMatch(plan ->
-                                claim.isOvertakenBy(plan) || (job.get().cancelRequested() && claim.holdsBack(plan)))) {
+                || claim.isOvertaken(restores)
+                || (job.get().cancelRequested() && restores.stream().anyMatch(claim::holdsBack))) {
             revoked.add(claim.job());
             claims.revoke(claim.job());
         } else if (postponed.contains(claim.job()) && restores.stream().noneMatch(claim::yieldsTo)) {
@@ -144,14 +151,19 @@ public final class JobOrder {
                 Set.copyOf(request.tables()),
                 request.requester() != Requester.SCHEDULE,
                 Set.of(),
+                Set.of(),
                 State.QUEUED);
         if (inherited.contains(job.id())) {
             claims.create(claim.with(State.BEGUN));
-        } else if (claims.create(claim.behind(restores()))) {
+        } else if (claims.create(claim.behind(BackupClaim.ids(restores())))) {
             // A restore that has come meanwhile may have missed the claim.
-            List<RestorePlan> earlier = restores();
+            Set<RestoreId> earlier = noteSeen(job.id(), restores());
             claims.update(job.id(), stored -> stored.behind(earlier));
         }
+    }
+
+    private Set<RestoreId> noteSeen(TaskId job, List<RestorePlan> restores) {
+        return firstSeen.computeIfAbsent(job, any -> BackupClaim.ids(restores));
     }
 
     /** Fails the tables of waiting restores that an ended backup should have saved. Comes before the removal of the claim, which releases them. */
@@ -172,6 +184,7 @@ public final class JobOrder {
 
     private void remove(TaskId job) throws IOException {
         claims.remove(job);
+        firstSeen.remove(job);
         revoked.remove(job);
         postponed.remove(job);
     }
@@ -208,6 +221,20 @@ public final class JobOrder {
     /** Returns the oldest backup that a restore waits for, or would wait for. Changes nothing. */
     public Optional<BackupClaim> awaitedBy(RestorePlan plan) throws IOException {
         return claims.list().stream().filter(claim -> claim.holdsBack(plan)).findFirst();
+    }
+
+    /** Tells whether a restore gets nowhere: a member reports an obstacle, or it waits for a store, perhaps behind a backup of this node. */
+    boolean isStalled(RestorePlan plan) throws IOException {
+        Optional<Task> backup = awaitedBy(plan).flatMap(claim -> queue.find(claim.job()));
+        return !plan.obstacles().isEmpty()
+                || Stream.concat(backup.stream(), RestoreTask.jobs(queue, plan.restore()).stream())
+                        .anyMatch(JobOrder::waitsForStore);
+    }
+
+    private static boolean waitsForStore(Task job) {
+        return job.state() == TaskState.PENDING
+                ? job.lastError().filter(StoreException::describesWait).isPresent()
+                : TaskControl.isWaiting(job.progress().phase());
     }
 
     /** Tells whether this node knows that the claim of one of its jobs is revoked. Does not block. */

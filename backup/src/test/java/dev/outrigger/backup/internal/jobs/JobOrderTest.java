@@ -63,6 +63,41 @@ class JobOrderTest {
         return new BackupClaims(plans).read(job).orElseThrow().state();
     }
 
+    private static RestorePlan restore(TableState state) {
+        TableName users = new TableName("users");
+        PlannedTable table = new PlannedTable(users, users, state, Optional.empty(), Set.of(0), 0, new TreeMap<>());
+        return new RestorePlan(
+                new RestoreId("r1"),
+                new BackupId("b0"),
+                "s3://bucket",
+                "other",
+                true,
+                new NodeAddress("n2"),
+                false,
+                List.of(table));
+    }
+
+    @Test
+    void aLaterRestoreWaitsEvenIfTheThreadThatHasStoredItIsSlow() throws IOException {
+        RestorePlan later = restore(TableState.STAGING);
+        order.release(job);
+        plans.setListener(new StepListener() {
+            @Override
+            public void after(String step) throws IOException {
+                if (step.contains("write")) {
+                    plans.setListener(StepListener.NONE);
+                    order.update(); // The request finds the claim, and is answered.
+                    new RestorePlans(plans).create(later);
+                }
+            }
+        });
+
+        order.update();
+
+        assertThat(order.restores()).containsExactly(later);
+        assertThat(order.admit(later)).isPresent();
+    }
+
     @Test
     void theLossOfAllTablesRevokesItForLaterProcessesToo() throws IOException {
         assertThat(order.tablesReplacedFor(any -> true)).isTrue();
@@ -88,19 +123,7 @@ class JobOrderTest {
 
     @Test
     void aRestoreThatAnEarlierVersionHasRunWithoutWaitingRevokesIt() throws IOException {
-        TableName users = new TableName("users");
-        PlannedTable live =
-                new PlannedTable(users, users, TableState.LIVE, Optional.empty(), Set.of(0), 0, new TreeMap<>());
-        new RestorePlans(plans)
-                .create(new RestorePlan(
-                        new RestoreId("r1"),
-                        new BackupId("b0"),
-                        "s3://bucket",
-                        "other",
-                        true,
-                        new NodeAddress("n2"),
-                        false,
-                        List.of(live)));
+        new RestorePlans(plans).create(restore(TableState.LIVE));
 
         order.update();
 
