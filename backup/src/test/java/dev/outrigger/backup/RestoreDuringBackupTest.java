@@ -106,6 +106,17 @@ class RestoreDuringBackupTest {
     }
 
     @Test
+    void aRestoreStillFollowsItsBackupAtOnceAfterARestart() throws Exception {
+        String restore = restoreBehind(backUpUntilAnOutage(""));
+        node.close();
+        node.store(OTHER).setHook(StoreHooks.NONE);
+
+        node.start();
+
+        node.await(restore, "completed");
+    }
+
+    @Test
     void aRestoreWaitsForTheBackupThatWasRequestedBeforeIt() throws Exception {
         String backup = backUpUntilTheSecondTable();
         assertThat(restore(",\"dry_run\":true")).contains(backup, "\"estimated_seconds\":null");

@@ -59,7 +59,10 @@ class RestoredByToolTest {
     }
 
     private void awaitNotice() {
-        host.eventually(() -> assertThat(host.note()).contains("restore its backup real ("));
+        host.eventually(() -> {
+assertThat(host.note()).contains("restore its backup real (");
+assertThat(host.holds(TEST_LOCATION)).isNotEmpty();
+});
     }
 
     /** Requests a restore that cannot read its files, and stops the node. */
@@ -216,7 +219,7 @@ class RestoredByToolTest {
         host.loseTheDisk();
         host.restoreWithTool("real", "users");
         host.start();
-        host.eventually(() -> assertThat(host.note()).contains("restore its backup real"));
+        awaitNotice();
         assertThat(host.holds(TEST_LOCATION)).containsExactly("1");
         host.restore("real", ",\"table_names\":[\"orders\"]");
         assertThat(host.note()).isEmpty();

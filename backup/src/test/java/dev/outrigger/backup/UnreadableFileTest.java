@@ -67,12 +67,17 @@ class UnreadableFileTest {
         JsonObject job = reader.equals("restore")
                 ? operator.run("/restore", operator.restoreRequest("b2"))
                 : operator.run("/backups/b2/" + reader);
+        String shown = node.get("/jobs/" + job.string("id"));
+        if (reader.equals("restore")) { // The backup would wait for it.
+            node.post("/jobs/" + job.string("id") + "/cancel", "{}");
+            node.await(job.string("id"), "canceled");
+        }
         operator.backUp("b3");
 
         String reason = piece + " cannot be read: " + BAD_SECTOR;
         assertThat(operator.listed("status")).isEqualTo(Map.of("b1", "damaged", "b2", "damaged", "b3", "completed"));
         assertThat(job.string("state")).isEqualTo(state);
-        assertThat(node.get("/jobs/" + job.string("id"))).contains(reason);
+        assertThat(shown).contains(reason);
         assertThat(node.get("/backups/b1?location=" + TEST_LOCATION)).contains(reason);
         assertThat(operator.verify("b3").object("result").string("status")).isEqualTo("fine");
     }

@@ -156,6 +156,11 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
             unfinishedJobs()
                     .filter(job -> services.toolRestores().supersede(new RestoreId(job.payload())))
                     .forEach(job -> services.queue().cancel(job.id()));
+            // A job that waits for another one is woken only in the process in which it began to wait.
+            List<Task> backups = services.order().unfinishedBackups().toList();
+            if (!backups.isEmpty() && unfinishedJobs().findAny().isPresent()) {
+                Stream.concat(unfinishedJobs(), backups.stream()).forEach(job -> services.queue().resume(job.id()));
+            }
         } catch (IOException | TaskRefusedException | TaskStoreException e) {
             LOG.error("Restores of the last process cannot continue now; the next start tries again", e);
         }
