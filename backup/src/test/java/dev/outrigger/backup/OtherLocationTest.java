@@ -211,6 +211,24 @@ class OtherLocationTest extends TwoLocations {
         assertThat(node.tables.leftovers()).isEqualTo(held);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000000000,completed", "1,failed"})
+    void aRestoreThatLacksSpaceWaitsForTheOneThatItHasOvertaken(long freeAfterwards, String state) {
+        Hang outage = hang(DOWN, Hang.at(Operation.READ, "shard-"));
+        String first = submit("restore", DOWN);
+        outage.awaitRequest();
+        String second = submit("restore", UP);
+        node.tables.usableBytes(1);
+
+        node.advance(StoreWatch.MAX_SILENCE);
+
+        awaitQueued(second);
+        node.tables.usableBytes(freeAfterwards);
+        outage.close();
+        node.await(first, state);
+        node.await(second, state);
+    }
+
     @Test
     void aRestoreChecksItsSpaceAgainAfterAWait() throws IOException {
         Hang outage = Hang.at(Operation.READ, "shard-");

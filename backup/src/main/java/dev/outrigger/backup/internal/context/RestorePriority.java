@@ -16,6 +16,7 @@ public final class RestorePriority {
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final List<StoreWatch> restores = new ArrayList<>(); // guarded by this
+    private final List<StoreWatch> lackingSpace = new ArrayList<>(); // guarded by this
     private int rehearsals; // guarded by this
 
     public synchronized void restoreBegins() {
@@ -26,6 +27,35 @@ public final class RestorePriority {
     public synchronized void restoreEnds() {
         restores.remove(StoreWatch.current());
         notifyAll();
+    }
+
+    /**
+     * Lets a restore that lacks space wait for those that it has overtaken. They may free space when they replace their tables.
+     *
+     * @param shortage for the log of the job
+     * @throws JobStoppedException if the job must stop
+     */
+    public void awaitOtherRestores(JobControl job, String shortage) {
+        StoreWatch own = job.watch();
+        synchronized (this) {
+            lackingSpace.add(own);
+        }
+        try {
+            while (!allLackSpace() && !Thread.currentThread().isInterrupted()) {
+                job.log("waits for another restore, which may free space. " + shortage);
+                own.releaseSlot();
+                own.await(job, this::allLackSpace);
+                job.awaitSlot();
+            }
+        } finally {
+            synchronized (this) {
+                lackingSpace.remove(own);
+            }
+        }
+    }
+
+    private synchronized boolean allLackSpace() {
+        return restores.stream().allMatch(restore -> lackingSpace.contains(restore) || restore.hasEnded());
     }
 
     /** Records that a rehearsal can have files on this node. */

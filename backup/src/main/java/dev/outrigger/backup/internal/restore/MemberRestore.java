@@ -246,7 +246,7 @@ public final class MemberRestore {
             requireSpace(needed);
         } catch (RejectedRequestException e) {
             staging.clear(missing); // What an interrupted attempt has left needs space too.
-            requireSpace(needed);
+            awaitSpace(needed, control);
         }
         staging.fetch(
                 repository,
@@ -255,6 +255,15 @@ public final class MemberRestore {
                 missing,
                 this::requireSpace,
                 listener);
+    }
+
+    private void awaitSpace(long needed, JobControl control) throws IOException, RejectedRequestException {
+        try {
+            requireSpace(needed);
+        } catch (RejectedRequestException e) {
+            context.priority().awaitOtherRestores(control, String.valueOf(e.getMessage()));
+            requireSpace(needed);
+        }
     }
 
     private void requireSpace(long needed) throws IOException, RejectedRequestException {
