@@ -201,8 +201,8 @@ final class ShardAssignments {
                 work.progress(progress());
                 waitingMember()
                         .ifPresentOrElse(
-                                member -> control.waiting("The store of backups is unavailable to member "
-                                        + member.value() + ". The log of that member has the cause."),
+                                member -> control.waiting("The store of backups is unavailable or slow for member "
+                                        + member.value() + ". The log of that member has any errors."),
                                 control::resumed);
                 if (!isDone()) {
                     members.pause();

@@ -104,7 +104,8 @@ public final class StoreWatch {
         }
     }
 
-    private void markActive() {
+    /** Records that the work has got somewhere, also within a call. */
+    public void markActive() {
         boolean wasSilent = isSilentFor(MAX_SILENCE);
         activeAt = nanoTime.getAsLong();
         if (wasSilent) {

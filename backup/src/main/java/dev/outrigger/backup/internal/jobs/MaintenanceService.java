@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.catalog.BackupPage;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
@@ -73,14 +72,11 @@ public final class MaintenanceService {
         }
     }
 
-    /** Lists for a client. The time is long, since a directory with a million files is silent until all are sorted. */
+    /** Lists for a client, who must not hang with the store. */
     public BackupPage listOnRequest(Location location, int limit, Optional<String> cursor)
             throws IOException, RejectedRequestException {
         return services.repositories()
-                .ask(
-                        location,
-                        Outages.MAX_DURATION,
-                        repository -> catalog(repository).list(limit, cursor));
+                .ask(location, repository -> catalog(repository).list(limit, cursor));
     }
 
     private BackupCatalog catalog(BackupRepository repository) throws IOException {

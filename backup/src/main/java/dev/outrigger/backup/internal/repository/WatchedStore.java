@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.Resumable;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -37,9 +38,12 @@ final class WatchedStore implements ObjectStore {
     /** Opens a store for the work that this thread does. */
     static ObjectStore open(Repositories.StoreOpener opener, Location location) throws IOException {
         StoreWatch watch = StoreWatch.current();
-        return watch.equals(StoreWatch.NONE)
-                ? opener.open(location)
-                : new WatchedStore(watch.call(() -> opener.open(location)), watch);
+        if (watch.equals(StoreWatch.NONE)) {
+            return opener.open(location);
+        }
+        ObjectStore store = watch.call(() -> opener.open(location));
+        return new WatchedStore(
+                store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store, watch);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -47,7 +48,7 @@ import java.util.stream.Collectors;
  * to the disk, and linked to its final name. The link fails if the name is taken. Then the directory is forced to the disk. Links at an
  * object's name are not followed. Each operation resolves the directory again and checks it against the roots.
  */
-public final class DirectoryStore implements ObjectStore {
+public final class DirectoryStore implements ReportingStore {
 
     /** How many names a listing keeps: at most a sixteenth of the heap. The directory is read again for each such part. */
     private static final int NAMES_IN_MEMORY =
@@ -56,6 +57,7 @@ public final class DirectoryStore implements ObjectStore {
     private final FileLocation location;
     private final AllowedLocations allowedLocations;
     private final Consumer<Path> revalidation;
+    private final Runnable answered;
 
     public DirectoryStore(FileLocation location, AllowedLocations roots) {
         this(location, roots, DirectoryStore::revalidate);
@@ -63,6 +65,12 @@ public final class DirectoryStore implements ObjectStore {
 
     /** For a test, which plays the cache of a network file system. */
     DirectoryStore(FileLocation location, AllowedLocations roots, Consumer<Path> revalidation) {
+        this(location, roots, revalidation, () -> {});
+    }
+
+    private DirectoryStore(
+            FileLocation location, AllowedLocations roots, Consumer<Path> revalidation, Runnable answered) {
+        this.answered = answered;
         this.location = location;
         this.allowedLocations = roots;
         this.revalidation = revalidation;
@@ -73,6 +81,11 @@ public final class DirectoryStore implements ObjectStore {
         DirectoryStore store = new DirectoryStore(location, roots);
         store.call(Access.READ, store::directory);
         return store;
+    }
+
+    @Override
+    public ObjectStore reportingTo(Runnable listener) {
+        return new DirectoryStore(location, allowedLocations, revalidation, listener);
     }
 
     @Override
@@ -139,7 +152,7 @@ public final class DirectoryStore implements ObjectStore {
         try {
             directory = call(Access.READ, this::currentDirectory);
         } catch (IOException e) {
-            return ObjectStore.super.quickLookup();
+            return ReportingStore.super.quickLookup();
         }
         return name -> {
             try {
@@ -275,6 +288,7 @@ public final class DirectoryStore implements ObjectStore {
             for (ObjectName name : names) {
                 FileVersion.of(directory.resolve(name.value()))
                         .ifPresent(version -> objects.add(version.toStoredObject(name)));
+                answered.run();
             }
             return objects;
         });
@@ -300,7 +314,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new DirectoryStore((FileLocation) location.child(PIECES), allowedLocations);
+        return new DirectoryStore((FileLocation) location.child(PIECES), allowedLocations).reportingTo(answered);
     }
 
     @Override
@@ -418,17 +432,19 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
-    private static List<Path> listFiles(Path directory, String prefix) throws IOException {
+    private List<Path> listFiles(Path directory, String prefix) throws IOException {
         List<Path> files = new ArrayList<>();
         forEachFile(directory, prefix, files::add);
         return files;
     }
 
-    private static void forEachFile(Path directory, String prefix, Consumer<Path> visitor) throws IOException {
-        try (DirectoryStream<Path> stream = Files.newDirectoryStream(
-                directory, file -> file.getFileName().toString().startsWith(prefix))) {
+    private void forEachFile(Path directory, String prefix, Consumer<Path> visitor) throws IOException {
+        try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
             for (Path file : stream) {
-                visitor.accept(file);
+                answered.run();
+                if (file.getFileName().toString().startsWith(prefix)) {
+                    visitor.accept(file);
+                }
             }
         } catch (NoSuchFileException e) {
             // There are no files yet.

@@ -28,8 +28,9 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
  *
  * @param connection shared with other locations
  * @param location bucket and prefix
+ * @param answered called when a {@link #call} has succeeded
  */
-record S3Bucket(S3Connection connection, S3Location location) {
+record S3Bucket(S3Connection connection, S3Location location, Runnable answered) {
 
     /** The remedy for an answer that S3 would not give. */
     static final String CHECK_PROTOCOL =
@@ -60,7 +61,9 @@ record S3Bucket(S3Connection connection, S3Location location) {
     /** Sends a request. Converts a failure to the exception that {@link ObjectStore} specifies. */
     <T> T call(S3Operation operation, Supplier<T> request) throws IOException {
         try {
-            return request.get();
+            T answer = request.get();
+            answered.run();
+            return answer;
         } catch (SdkException e) {
             throw failure(operation, e);
         }

@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStore.Protection;
+import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.SmallContent;
@@ -43,7 +44,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * Stores objects in a bucket, with keys of a prefix, a slash and a name. Every write has an MD5 checksum, and is conditional if it must not
  * replace an object. If a response is lost, the store reads the object's metadata to find out whether the write took effect.
  */
-public final class S3Store implements ObjectStore {
+public final class S3Store implements ReportingStore {
 
     /** The cheaper storage classes bill a smaller object as if it had this length. */
     private static final int MIN_BILLED_BYTES = 128 << 10;
@@ -53,9 +54,18 @@ public final class S3Store implements ObjectStore {
     private final KnownLengths lengths;
 
     public S3Store(S3Connection connection, S3Location location) {
-        this.bucket = new S3Bucket(connection, location);
+        this(connection, location, () -> {});
+    }
+
+    private S3Store(S3Connection connection, S3Location location, Runnable answered) {
+        this.bucket = new S3Bucket(connection, location, answered);
         this.lengths = connection.lengths();
         this.writes = new S3ConditionalWrites(bucket, Optional.empty());
+    }
+
+    @Override
+    public ObjectStore reportingTo(Runnable answered) {
+        return new S3Store(bucket.connection(), bucket.location(), answered);
     }
 
     /** Sends no request. The commit checks whether the name is free. */
@@ -251,7 +261,7 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new S3Store(bucket.connection(), (S3Location) bucket.location().child(PIECES));
+        return new S3Store(bucket.connection(), (S3Location) bucket.location().child(PIECES), bucket.answered());
     }
 
     @Override

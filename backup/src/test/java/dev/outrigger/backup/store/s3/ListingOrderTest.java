@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
@@ -60,6 +61,18 @@ class ListingOrderTest {
     void aWrongOrderIsFoundOnAnyPage(String names) {
         listAs(names, true);
         assertWrongOrder(this::all);
+    }
+
+    @Test
+    void aListingThatFindsNothingStillReportsEachAnswer() throws IOException {
+        List<String> events = new ArrayList<>();
+        ObjectStore reporting = ((ReportingStore) store).reportingTo(() -> events.add("answer"));
+        reporting.pieces().forEachArchivable("", object -> events.add("object"));
+        listAs("a b c d e f g", true);
+
+        reporting.forEachArchivable("", object -> events.add("object"));
+
+        assertThat(events).hasSize(1 + 3).containsOnly("answer");
     }
 
     @Test
