@@ -31,7 +31,7 @@ class StalledRestoreTest {
     @BeforeEach
     void backUpAndWrite(@TempDir Path directory) throws IOException {
         BackupPolicy policy = BackupPolicy.at(TwoLocations.UP).backupEvery(INTERVAL, Duration.ZERO);
-        node = new TestNode(directory, builder -> builder.policy(policy)).start();
+        node = new TestNode(directory, builder -> builder.policy(policy).parallelShards(1)).start();
         node.backUp("yesterday");
         node.tables.put("orders", Map.of("0/data/a", "orders today"));
         node.tables.put("users", Map.of("0/data/c", "users today"));
