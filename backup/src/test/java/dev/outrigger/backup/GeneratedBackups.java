@@ -67,7 +67,7 @@ final class GeneratedBackups {
         BackupNames names = new BackupNames(id(sequence));
         return new Manifest(
                 id(sequence),
-                TestLocation.START.plusSeconds(sequence),
+                new ManualClock().instant().plusSeconds(sequence), // Later than the first start of a test node.
                 Optional.of(new BackupOrigin(new WriterName(writer), sequence, Optional.of(TestLocation.RULE))),
                 TestLocation.PRODUCT,
                 "token",

@@ -60,9 +60,9 @@ class RestoredByToolTest {
 
     private void awaitNotice() {
         host.eventually(() -> {
-assertThat(host.note()).contains("restore its backup real (");
-assertThat(host.holds(TEST_LOCATION)).isNotEmpty();
-});
+            assertThat(host.note()).contains("restore its backup real (");
+            assertThat(host.holds(TEST_LOCATION)).isNotEmpty();
+        });
     }
 
     /** Requests a restore that cannot read its files, and stops the node. */

@@ -22,6 +22,7 @@ class UnconfirmedPlanRemovalTest {
         try (TestCluster cluster = new TestCluster(directory, builder -> builder)) {
             TestCluster.Node coordinator = cluster.node("n1");
             coordinator.post("/backup", backupRequest("b1"));
+            Awaitility.await().until(() -> cluster.plans.ofJobs().isEmpty()); // The claim of the backup.
             cluster.plans.setListener(new StepListener() {
                 @Override
                 public void after(String step) throws IOException {

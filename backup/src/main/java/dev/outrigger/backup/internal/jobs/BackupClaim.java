@@ -101,7 +101,7 @@ public record BackupClaim(
 
     /** Tells whether a restore spoils the backup. One that should have waited does so if an earlier version has run it. */
     boolean isOvertakenBy(RestorePlan plan) {
-        return precedes(plan) || passed.contains(plan.restore())
+        return (precedes(plan) || passed.contains(plan.restore()))
                 ? mayBeChangedBy(plan)
                 : state == State.BEGUN && yieldsTo(plan);
     }

@@ -159,7 +159,8 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
             // A job that waits for another one is woken only in the process in which it began to wait.
             List<Task> backups = services.order().unfinishedBackups().toList();
             if (!backups.isEmpty() && unfinishedJobs().findAny().isPresent()) {
-                Stream.concat(unfinishedJobs(), backups.stream()).forEach(job -> services.queue().resume(job.id()));
+                Stream.concat(unfinishedJobs(), backups.stream())
+                        .forEach(job -> services.queue().resume(job.id()));
             }
         } catch (IOException | TaskRefusedException | TaskStoreException e) {
             LOG.error("Restores of the last process cannot continue now; the next start tries again", e);

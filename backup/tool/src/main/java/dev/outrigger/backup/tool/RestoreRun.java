@@ -170,7 +170,6 @@ final class RestoreRun {
             Map<TableName, TableDescription> descriptions = RestorableTables.describe(at, backup, output);
             node.requireRestorable(record.restore().tables());
             lockUnchanged(hadRecord);
-            tables.recordFiles();
             restoration.begin();
             try {
                 restoration.stage(at, backup, descriptions, output, invocation);
@@ -183,7 +182,7 @@ final class RestoreRun {
         } catch (ToolException e) {
             throw choice.withCandidates(backup, e);
         }
-        restoration.finish();
+        finish(restoration, record);
         report.restored(record.restore(), false);
     }
 
@@ -249,8 +248,15 @@ final class RestoreRun {
         if (restoration.needsStore()) {
             source.open(at -> stageAgain(at, restoration, unfinished));
         }
-        restoration.finish();
+        finish(restoration, unfinished);
         report.restored(restore, true);
+    }
+
+    private void finish(Restoration restoration, UnfinishedRestore record) throws IOException {
+        if (!record.hasChangedTables()) {
+            tables.recordFiles();
+        }
+        restoration.finish();
     }
 
     /** Leaves out empty directories, which start scripts create. */

@@ -159,7 +159,7 @@ class InterruptedRestoreTest extends RestoreTestBase {
         restore(NEWEST + " b1").succeeded();
 
         assertThat(data("orders/a.txt")).hasContent("b1");
-        assertThat(tree(DATA + "/.outrigger")).containsExactly("lock");
+        assertThat(tree(DATA + "/.outrigger")).containsExactly("files-at-start.json", "lock");
     }
 
     @Test
@@ -173,7 +173,7 @@ class InterruptedRestoreTest extends RestoreTestBase {
         Files.delete(record);
         openNode(false).close();
 
-        assertThat(tree(DATA)).containsExactly(".outrigger/lock", "orders/a.txt");
+        assertThat(tree(DATA)).containsExactly(".outrigger/files-at-start.json", ".outrigger/lock", "orders/a.txt");
     }
 
     @Test

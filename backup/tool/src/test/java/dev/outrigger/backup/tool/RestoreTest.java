@@ -36,7 +36,7 @@ class RestoreTest extends RestoreTestBase {
                         + data("orders") + "\n");
 
         assertThat(tree(DATA + "/orders")).containsExactly(ToolRestore.FILE, "a.txt", "sub/b.txt");
-        assertThat(tree(DATA + "/.outrigger")).containsExactly("lock");
+        assertThat(tree(DATA + "/.outrigger")).containsExactly("files-at-start.json", "lock");
         ToolRestore marker = ToolRestore.parse(Files.readString(data("orders/" + ToolRestore.FILE)))
                 .orElseThrow();
         assertThat(marker.backup()).isEqualTo("b1");
