@@ -103,7 +103,8 @@ final class ReleasedShopTest {
         await().untilAsserted(() ->
                 assertThat(admin.get("/api/v1/replacement").body()).contains("\"monday\""));
         backUp("second");
-        await().untilAsserted(() -> assertThat(admin.backups(sample.location())).containsOnlyKeys("monday", "second"));
+        await().untilAsserted(() ->
+                assertThat(admin.backups(sample.location())).containsOnlyKeys("monday", "empty", "second"));
 
         assertThat(admin.send("DELETE", "/api/v1/replacement", "").statusCode()).isEqualTo(204);
         backUp("third");
