@@ -70,7 +70,7 @@ class UnreadableFileTest {
         String shown = node.get("/jobs/" + job.string("id"));
         if (reader.equals("restore")) { // The backup would wait for it.
             node.post("/jobs/" + job.string("id") + "/cancel", "{}");
-            node.await(job.string("id"), "canceled");
+            operator.awaitIdle();
         }
         operator.backUp("b3");
 

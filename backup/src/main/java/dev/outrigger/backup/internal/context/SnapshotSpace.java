@@ -51,7 +51,11 @@ public final class SnapshotSpace {
         return new SnapshotSpace(() -> Long.MAX_VALUE, () -> 0).newShare(() -> {});
     }
 
-    /** @param makeRoom closes the snapshots of backups that do not run; called if a further one does not fit */
+    /**
+     * Returns the share of one backup.
+     *
+     * @param makeRoom closes the snapshots of backups that do not run; called if a further one does not fit
+     */
     public Share newShare(Runnable makeRoom) {
         return new Share(makeRoom);
     }
@@ -157,7 +161,11 @@ public final class SnapshotSpace {
             return lastLook.hasRoom();
         }
 
-        /** @param bytes the length of its files, which counts unless the host knows better */
+        /**
+         * Counts an open snapshot.
+         *
+         * @param bytes the length of its files, which counts unless the host knows better
+         */
         public void add(TableSnapshot snapshot, long bytes) {
             synchronized (open) {
                 open.put(snapshot, bytes);

@@ -61,7 +61,12 @@ class RestoreTest extends RestoreTestBase {
         assertThat(json.string("result")).isEqualTo("restored");
         assertThat(json.optionalString("set_aside")).isEmpty();
         assertThat(tree("volume"))
-                .containsExactly(".db.outrigger/lock", "db/" + ToolRestore.FILE, "db/a.txt", "db/sub/b.txt");
+                .containsExactly(
+                        ".db.outrigger/files-at-start.json",
+                        ".db.outrigger/lock",
+                        "db/" + ToolRestore.FILE,
+                        "db/a.txt",
+                        "db/sub/b.txt");
     }
 
     @Test

@@ -147,7 +147,8 @@ class BackupGuidesTest {
         assertThat(PageExample.blocks("docs/guides/directories.md"))
                 .filteredOn(block -> !PageExample.isSourceFile(block))
                 .hasSize(6)
-                .allSatisfy(recipe -> assertThat(tested).contains(recipe.indent(4)));
+                .allSatisfy(
+                        recipe -> assertThat(tested).contains(recipe.indent(4).replaceAll("(?m)^ +$", "")));
     }
 
     @Test

@@ -15,6 +15,7 @@ final class Backup {
     final String writer;
     final long sequence;
     final boolean hasRule;
+    final boolean isPartial;
     final Instant time;
     final Map<String, Table> tables;
 
@@ -34,6 +35,7 @@ final class Backup {
         this.writer = manifest.string("writer");
         this.sequence = manifest.longValue("sequence");
         this.hasRule = manifest.optionalString("rule").isPresent();
+        this.isPartial = manifest.string("status").equals("partial");
         this.time = Instant.parse(manifest.string("timestamp"));
         this.tables = tables;
     }

@@ -86,12 +86,16 @@ final class Node {
                 .filter(job -> isBackup(job) && job.state() == TaskState.RUNNING)
                 .count();
         boolean isStalled = stall.isActive() && runningBackups == 1;
+        boolean holdsBackRestores = isStalled
+                && jobs.stream().anyMatch(job -> isBackup(job) && !job.state().isFinal() && !job.cancelRequested());
         return jobs.stream()
                 .allMatch(job -> job.state().isFinal()
-                        || (isStalled && isBackup(job) && !job.cancelRequested())
+                        || (isStalled
+                                && isBackup(job)
+                                && (!job.cancelRequested() || (stall.hangs() && job.state() == TaskState.RUNNING)))
                         || (job.state() == TaskState.PENDING
                                 && job.due().isAfter(clock.instant())
-                                && (isStalled || job.type().equals("schedule"))));
+                                && (holdsBackRestores || job.type().equals("schedule"))));
     }
 
     private static boolean isBackup(Task job) {
@@ -109,6 +113,13 @@ final class Node {
         return failing.containsKey("backup-replacement");
     }
 
+    boolean hasCompleted(Backup backup) {
+        return running.jobs().stream()
+                .filter(Node::isBackup)
+                .flatMap(job -> job.result().object().stream())
+                .anyMatch(result -> result.string("backup_id").equals(backup.id));
+    }
+
     boolean hasExpired(Backup backup) {
         return running.jobs().stream()
                 .filter(job -> job.type().equals("gc"))
@@ -118,6 +129,7 @@ final class Node {
     }
 
     void close() throws Exception {
+        stall.endHang();
         running.close();
         tables.close();
     }

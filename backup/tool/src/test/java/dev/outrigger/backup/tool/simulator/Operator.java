@@ -6,6 +6,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.tool.Run;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
+import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +52,7 @@ final class Operator {
                 this::night,
                 this::backUp,
                 this::restart,
+                this::stayDown,
                 this::restore,
                 this::restore,
                 this::dismiss,
@@ -60,8 +63,8 @@ final class Operator {
                 this::restoreWithTool);
         List<Step> accidents =
                 List.of(this::lose, this::lose, this::revert, this::copy, this::toggleMount, this::stall, this::stall);
-        List<Step> whileStalled =
-                List.of(this::release, this::restore, this::restoreWithTool, this::fourNights, this::cancel);
+        List<Step> whileStalled = List.of(
+                this::release, this::fail, this::restore, this::restoreWithTool, this::fourNights, this::cancel);
         boolean hasAccidents = !choices.oneIn(5);
         begin(hasAccidents);
         for (int steps = 0; choices.beginStep(steps < STEPS); steps++) {
@@ -192,6 +195,20 @@ final class Operator {
     private void restart(Node node) throws Exception {
         world.log("restart " + node);
         world.start(World.WRITER, end(node));
+    }
+
+    private void stayDown(Node node) throws Exception {
+        if (node.unfinishedBackups().isEmpty() && node.failing.isEmpty()) {
+            Volume volume = end(node);
+            world.clock.advance(Duration.ofDays(3));
+            boolean isBusy = world.hadAccident && choices.oneIn(2);
+            world.log("leave " + node + " down for three days" + (isBusy ? ", and let its host be busy" : ""));
+            world.isHostBusy = isBusy;
+            Node next = world.start(World.WRITER, volume);
+            world.isHostBusy = false;
+            rules.check();
+            rules.checkGrace(next, node);
+        }
     }
 
     /** Stops or kills a node, and returns what is left on its volume. */
@@ -353,8 +370,26 @@ final class Operator {
         node.stall.release();
     }
 
-    private void cancel(Node node) {
-        world.log("cancel the backups of " + node);
-        node.unfinishedBackups().forEach(job -> node.running.send(Method.POST, "/jobs/" + job.id() + "/cancel", "{}"));
+    private void fail(Node node) throws Exception {
+        world.log("fail the transfer of " + node);
+        Map<String, Table> before = node.volume.read();
+        int known = world.backups.size();
+        node.stall.fail();
+        rules.check();
+        rules.checkUnsavedTables(node, before, world.backups.subList(known, world.backups.size()));
+    }
+
+    private void cancel(Node node) throws Exception {
+        boolean hangs = choices.oneIn(2);
+        world.log("cancel the backups of " + node + (hangs ? ", which hang" : ""));
+        if (hangs) {
+            node.stall.hang();
+            rules.check();
+        }
+        List<Task> newestFirst = new ArrayList<>(node.unfinishedBackups());
+        Collections.reverse(newestFirst); // Otherwise the next one could begin.
+        newestFirst.forEach(job -> node.running.send(Method.POST, "/jobs/" + job.id() + "/cancel", "{}"));
+        rules.check();
+        node.stall.endHang();
     }
 }

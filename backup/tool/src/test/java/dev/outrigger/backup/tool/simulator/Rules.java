@@ -99,7 +99,8 @@ record Rules(World world) {
 
     private Node maker(Backup backup) {
         return world.nodes.stream()
-                .filter(node -> node.process == backup.process())
+                // A process that has continued a backup may have added no table to it.
+                .filter(node -> backup.isPartial ? node.hasCompleted(backup) : node.process == backup.process())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no running process has made " + backup));
     }
@@ -216,6 +217,33 @@ record Rules(World world) {
         // The store dates a new backup by the real clock. The calendar may also keep the oldest backup.
         int allowed = world.keep + (world.keepsDaily ? 2 : 0);
         require(whole.size() <= allowed, "retention keeps too much without an accident", whole);
+    }
+
+    /** Checks that the first start after a success grants a job its time again. */
+    void checkGrace(Node node, Node before) {
+        boolean hadSucceeded = world.sites.stream()
+                .allMatch(site -> world.backups.stream()
+                        .anyMatch(backup -> backup.site.equals(site)
+                                && backup.process() == before.process
+                                && backup.tables.size() > 1
+                                && !backup.isPartial));
+        require(
+                !hadSucceeded || !node.failing.containsKey("backup-latest"),
+                "downtime makes a backup overdue",
+                node.failing);
+    }
+
+    /** Checks that no restore has replaced a table for which the backup that it has waited for has failed. */
+    void checkUnsavedTables(Node node, Map<String, Table> before, List<Backup> made) throws IOException {
+        Map<String, Table> after = node.volume.read();
+        for (Backup backup : made) {
+            if (backup.isPartial && backup.process() == node.process && node.volume.promised.containsKey(backup.id)) {
+                before.forEach((name, table) -> require(
+                        backup.tables.containsKey(name) || table.equals(after.get(name)),
+                        "a restore has replaced a table that its backup has not saved",
+                        name));
+            }
+        }
     }
 
     /** Checks that each node has made its scheduled backups since a moment. */

@@ -9,6 +9,8 @@ final class Stall implements Throttle {
     private int passing = -1;
     private Thread stalled;
     private long asked;
+    private boolean hangs;
+    private boolean fails;
 
     /** Stalls the transfer that follows so many others. */
     synchronized void after(int transfers) {
@@ -19,8 +21,26 @@ final class Stall implements Throttle {
         passing = -1;
     }
 
+    /** Lets the stalled transfer hang, as in a store that does not answer. Its job cannot stop then. */
+    synchronized void hang() {
+        hangs = true;
+    }
+
+    synchronized boolean hangs() {
+        return hangs && isActive();
+    }
+
     synchronized void release() {
         stalled = null;
+        hangs = false;
+        notifyAll();
+    }
+
+    /** Ends the stalled transfer with an error. */
+    synchronized void fail() {
+        fails = true;
+        hangs = false;
+        notifyAll();
     }
 
     synchronized boolean isActive() {
@@ -34,9 +54,32 @@ final class Stall implements Throttle {
         }
         if (Thread.currentThread().equals(stalled)) {
             asked++;
+            awaitEndOfHang();
+            if (fails) {
+                fails = false;
+                stalled = null;
+                throw new IllegalStateException("The host has failed");
+            }
             return Duration.ofMillis(1);
         }
         return Duration.ZERO;
+    }
+
+    private void awaitEndOfHang() {
+        try {
+            while (hangs) {
+                wait(1);
+                asked++;
+            }
+        } catch (InterruptedException e) {
+            hangs = false;
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Lets a job stop that hangs. */
+    synchronized void endHang() {
+        hangs = false;
     }
 
     /** Returns how often the stalled transfer has asked. Between two questions, it looks whether its job must stop. */
