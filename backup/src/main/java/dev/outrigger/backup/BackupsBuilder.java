@@ -607,8 +607,8 @@ public final class BackupsBuilder {
      * Keeps a node with new data unready, so that it serves no empty tables after it has lost its disk. The data is new
      * if the state directory is, or if {@code DirectoryTables} finds the data directory emptied.
      * The node waits until it has searched its roots and the locations of its policies. If it finds older backups of
-     * its own writer, it goes on waiting until an operator restores all tables or dismisses the replacement notice. Meanwhile
-     * its schedules and retention rules are paused. The wait continues after a restart, and fails neither
+     * its own writer, it goes on waiting until an operator restores all tables or dismisses the replacement notice.
+     * Meanwhile its schedules and retention rules are paused. The wait continues after a restart, and fails neither
      * {@code /livez} nor {@code /startup}.
      *
      * <p>With {@link #startedByHost()}, do not wait for readiness before {@link Backups#start()}, because no restore

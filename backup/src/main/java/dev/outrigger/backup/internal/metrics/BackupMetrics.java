@@ -172,13 +172,7 @@ public final class BackupMetrics {
         families.addAll(restore.families(prefix + "_restore", "restores", "Bytes transferred by restores."));
         families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
         families.add(expectedRuns.apply(prefix + "_backup_expected_timestamp_seconds"));
-        families.add(MetricFamily.ofEach(
-                MetricType.GAUGE,
-                prefix + "_backup_writer_start_timestamp_seconds",
-                "Time at which this node has started, with the name of its writer.",
-                () -> List.of(writer),
-                name -> Labels.of("writer", name.value()),
-                name -> startedAt.getEpochSecond()));
+        families.add(writerStart(prefix, writer));
         families.add(MetricFamily.ofEach(
                 MetricType.GAUGE,
                 prefix + "_backup_shards",
@@ -224,6 +218,16 @@ public final class BackupMetrics {
                 group -> group.getValue().bytes()));
         families.addAll(incrementalFamilies(prefix));
         return MetricsSource.of("backup", families);
+    }
+
+    private MetricFamily writerStart(String prefix, WriterName writer) {
+        return MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_writer_start_timestamp_seconds",
+                "Time at which this node has started, with the name of its writer.",
+                () -> List.of(writer),
+                name -> Labels.of("writer", name.value()),
+                name -> startedAt.getEpochSecond());
     }
 
     private List<MetricFamily> incrementalFamilies(String prefix) {

@@ -159,7 +159,7 @@ public final class SeriesChoice {
             warnings.accept(warning(expiry.get()));
             return Optional.of("expires by a lifecycle rule");
         }
-        return whyPinned(series, members);
+        return whyPinned(members);
     }
 
     private static String warning(Expiry expiry) {
@@ -177,7 +177,7 @@ public final class SeriesChoice {
     }
 
     /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */
-    private Optional<String> whyPinned(SeriesId series, Set<SeriesFile.Member> members) throws IOException {
+    private Optional<String> whyPinned(Set<SeriesFile.Member> members) throws IOException {
         for (SeriesFile.Member member : members) {
             if (repository.stat(new BackupNames(member.id()).manifest()).isEmpty() && mayNeverEnd(member)) {
                 String name = member.id().clientId();

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.spi.TableName;
@@ -218,12 +219,17 @@ final class Operator {
         return left;
     }
 
-    private void restore(Node node) {
+    private void restore(Node node) throws Exception {
         if (!world.visible().isEmpty() && node.volume.restores.isEmpty()) {
             Backup backup = choices.pick(world.visible());
             String tables = choices.oneIn(3)
                     ? ",\"table_names\":[\"" + choices.pick(List.copyOf(backup.tables.keySet())) + "\"]"
                     : "";
+            boolean mustWait = node.unfinishedBackups().stream()
+                    .map(job -> BackupRequest.decode(job.payload()))
+                    .anyMatch(request -> request.tables().isEmpty()
+                            && node.volume.promised.containsKey(request.id().value()));
+            Map<String, Table> before = node.volume.read();
             world.log("restore " + backup + " on " + node + tables);
             node.running
                     .send(
@@ -231,6 +237,9 @@ final class Operator {
                             "/restore",
                             request(backup.site, backup.id, ",\"restore_mode\":\"overwrite\"" + tables))
                     .ifPresent(job -> node.volume.restores.put(job, backup));
+            if (mustWait) {
+                rules.checkRestoreWaits(node, before);
+            }
         }
     }
 

@@ -233,6 +233,19 @@ record Rules(World world) {
                 node.failing);
     }
 
+    /** Checks that a restore has changed nothing, unless it has ended a stall, so that the requested backups could run first. */
+    void checkRestoreWaits(Node node, Map<String, Table> before) throws Exception {
+        int known = world.backups.size();
+        observe();
+        require(
+                node.volume.read().equals(before)
+                        || world.backups.stream()
+                                .skip(known)
+                                .anyMatch(backup -> node.volume.promised.containsKey(backup.id)),
+                "a restore has overtaken a requested backup",
+                node);
+    }
+
     /** Checks that no restore has replaced a table for which the backup that it has waited for has failed. */
     void checkUnsavedTables(Node node, Map<String, Table> before, List<Backup> made) throws IOException {
         Map<String, Table> after = node.volume.read();
