@@ -213,7 +213,15 @@ class ClusterOutageTest {
     @Test
     void theTimeInWhichAMemberWorksDoesNotCountAsWaiting() throws Exception {
         CountDownLatch release = new CountDownLatch(1);
-        node("n2").store.setHook(StoreHooks.blockingReads("shard-", release));
+        // The host is slow. A store that is silent for hours would be a reason to wait.
+        node("n2").tables.setListener(new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                if (step.equals("stage")) {
+                    StoreHooks.awaitLatch(release);
+                }
+            }
+        });
         node("n3").close();
         String job = restore();
         advanceUntil(

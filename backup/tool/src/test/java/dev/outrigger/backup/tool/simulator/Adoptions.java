@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +39,7 @@ record Adoptions(World world) {
         if (!backup.writer.equals(World.WRITER)) {
             volume.needsRestore &= !volume.sources.keySet().containsAll(backup.tables.keySet());
             if (isWhole) {
-                volume.older.clear();
+                volume.waitsForUntil = Instant.MIN;
             }
             return;
         }
@@ -105,7 +106,7 @@ record Adoptions(World world) {
     private static void require(Volume volume, List<Backup> adopted) {
         volume.owned.addAll(adopted);
         volume.madeSinceAdoption.clear();
-        volume.older.clear();
+        volume.waitsForUntil = Instant.MIN;
         volume.sources.clear();
     }
 }

@@ -38,6 +38,9 @@ final class Node {
     /** Whether a backup may have begun in an earlier step. */
     boolean wasBackingUp;
 
+    /** Whether a job may be pausing after a failed attempt. */
+    boolean mayPause;
+
     private final DirectoryTables tables;
     private final ManualClock clock;
 
@@ -95,7 +98,7 @@ final class Node {
                                 && (!job.cancelRequested() || (stall.hangs() && job.state() == TaskState.RUNNING)))
                         || (job.state() == TaskState.PENDING
                                 && job.due().isAfter(clock.instant())
-                                && (holdsBackRestores || job.type().equals("schedule"))));
+                                && (holdsBackRestores || mayPause || job.type().equals("schedule"))));
     }
 
     private static boolean isBackup(Task job) {

@@ -62,10 +62,32 @@ final class Operator {
                 this::dropTable,
                 this::runReplica,
                 this::restoreWithTool);
-        List<Step> accidents =
-                List.of(this::lose, this::lose, this::revert, this::copy, this::toggleMount, this::stall, this::stall);
+        List<Step> accidents = List.of(
+                this::lose,
+                this::lose,
+                this::revert,
+                this::copy,
+                this::copy,
+                this::toggleMount,
+                this::stall,
+                this::stall);
         List<Step> whileStalled = List.of(
-                this::release, this::fail, this::restore, this::restoreWithTool, this::fourNights, this::cancel);
+                this::release,
+                this::restore,
+                this::fail,
+                this::restore,
+                this::restoreWithTool,
+                this::fourNights,
+                this::cancel);
+        List<Step> whileNoticed = List.of(
+                this::restore,
+                this::restore,
+                this::restoreWithTool,
+                this::dismiss,
+                this::backUp,
+                this::night,
+                this::lose,
+                this::askTool);
         boolean hasAccidents = !choices.oneIn(5);
         begin(hasAccidents);
         for (int steps = 0; choices.beginStep(steps < STEPS); steps++) {
@@ -73,6 +95,8 @@ final class Operator {
             write(node);
             if (node.stall.isActive() && !choices.oneIn(3)) {
                 choices.pick(whileStalled).take(node);
+            } else if (node.showsNotice() && !choices.oneIn(3)) {
+                choices.pick(whileNoticed).take(node);
             } else if (hasAccidents && choices.oneIn(3)) {
                 world.hadAccident = true;
                 choices.pick(accidents).take(node);
@@ -100,6 +124,9 @@ final class Operator {
                 night(second);
             }
             upgrade(world.nodes.get(0));
+        }
+        if (choices.oneIn(3)) {
+            runReplica(first);
         }
         takeSnapshot(world.nodes.get(0));
     }
@@ -317,7 +344,7 @@ final class Operator {
         for (Path path : paths) {
             FileTree.delete(path);
         }
-        volume.becomeNew(world.ofWriter());
+        volume.becomeNew(world.clock.instant());
         if (choices.oneIn(3)) {
             runTool(volume, choices.oneIn(2));
         }
@@ -384,7 +411,11 @@ final class Operator {
         Map<String, Table> before = node.volume.read();
         int known = world.backups.size();
         node.stall.fail();
-        rules.check();
+        node.mayPause = true;
+        do {
+            rules.check();
+        } while (!node.unfinishedBackups().isEmpty());
+        node.mayPause = false;
         rules.checkUnsavedTables(node, before, world.backups.subList(known, world.backups.size()));
     }
 

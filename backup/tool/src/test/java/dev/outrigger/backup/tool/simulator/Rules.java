@@ -185,12 +185,15 @@ record Rules(World world) {
 
     private void checkWait(Node node) {
         Volume volume = node.volume;
+        List<Backup> older = world.backups.stream()
+                .filter(backup -> backup.writer.equals(World.WRITER) && !backup.time.isAfter(volume.waitsForUntil))
+                .toList();
         if (node.running.waitsForRestore()) {
             volume.pausedAt = world.clock.instant();
-            require(!volume.older.isEmpty(), "a node waits although it has its data", node);
+            require(!older.isEmpty(), "a node waits although it has its data", node);
             require(node.showsNotice(), "a node waits without a notice", node);
         } else if (world.waitsForRestore && volume.needsRestore) {
-            require(volume.older.stream().noneMatch(Backup::isVisible), "a node is ready without its data", node);
+            require(older.stream().noneMatch(Backup::isVisible), "a node is ready without its data", node);
         }
     }
 

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,8 +35,8 @@ final class Volume {
     final Set<Backup> dismissed = new HashSet<>();
     final Set<Backup> madeSinceAdoption = new HashSet<>();
 
-    /** The backups that existed when the data was new, until the wait must have ended. */
-    final Set<Backup> older = new HashSet<>();
+    /** The node may wait for backups that were requested until this time, at which its data became new. */
+    Instant waitsForUntil = Instant.MIN;
 
     /** The backup from which each table was restored since the data was new. */
     final Map<String, Backup> sources = new HashMap<>();
@@ -83,10 +82,10 @@ final class Volume {
     }
 
     /** Notes that the data or the state directory is gone. */
-    void becomeNew(Collection<Backup> existing) {
-        Stream.of(owned, mayOwn, made, dismissed, madeSinceAdoption, older).forEach(Set::clear);
+    void becomeNew(Instant now) {
+        Stream.of(owned, mayOwn, made, dismissed, madeSinceAdoption).forEach(Set::clear);
         Stream.of(sources, restores, promised).forEach(Map::clear);
-        older.addAll(existing);
+        waitsForUntil = now;
         needsRestore = true;
     }
 
@@ -107,7 +106,7 @@ final class Volume {
         copy.made.addAll(made);
         copy.dismissed.addAll(dismissed);
         copy.madeSinceAdoption.addAll(madeSinceAdoption);
-        copy.older.addAll(older);
+        copy.waitsForUntil = waitsForUntil;
         copy.sources.putAll(sources);
         copy.restores.putAll(restores);
         copy.promised.putAll(promised);

@@ -84,7 +84,7 @@ final class World {
 
     Volume newVolume() {
         Volume volume = new Volume(newPath());
-        volume.becomeNew(ofWriter());
+        volume.becomeNew(clock.instant());
         return volume;
     }
 
