@@ -120,6 +120,7 @@ class ManyBackupsTest {
             Path directory = Path.of(arguments[0]);
             int own = Integer.parseInt(arguments[1]) / WRITERS;
             BackupPolicy policy = BackupPolicy.at(TestNode.TEST_LOCATION).keepLast(own - EXPIRED);
+            TestFiles.write(directory.resolve("state/ops/tasks/.lock"), ""); // A new node would not own these backups.
             try (TestNode node = new TestNode(
                     directory.resolve("state"),
                     "writer-7",
