@@ -131,10 +131,11 @@ final class Survey {
                 .count();
         if (holds > MAX_HOLDS) {
             found.add(new Stoppage(
-                    "The node has started " + holds
-                            + " times with a new state directory, so retention keeps old backups at " + location
+                    "A node with this writer name has started " + holds
+                            + " times with a new state directory or with other data, so retention keeps old backups at "
+                            + location
                             + " for each of these starts",
-                    "Put the state directory on a disk that outlasts a restart. If the node has all its data and you have deleted its empty backups, send "
+                    "Put the state directory on a disk that outlasts a restart, and give each copy of the node its own writer name. If the node has all its data and you have deleted its empty backups, send "
                             + context.dismissRequest() + ", which lets retention delete those old backups"));
         }
     }
