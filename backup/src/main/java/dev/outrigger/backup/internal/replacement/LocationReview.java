@@ -130,7 +130,7 @@ final class LocationReview {
         } catch (StoreException e) {
             notHeld = Optional.of(e); // A store that refuses writes must not keep a restored node waiting.
         }
-        List<BackupEntry> restored = recoveries.judge(repository);
+        List<BackupEntry> restored = recoveries.judge(repository, backups);
         Optional<Adoption> adoption = data.record().adoption(location);
         if (adoption.isPresent()) {
             adopt(repository, backups, adoption.get(), restored);
@@ -265,7 +265,7 @@ final class LocationReview {
     }
 
     private NavigableSet<Long> openHolds(BackupRepository repository) throws IOException {
-        return Holds.read(repository, context.writer()).readLosses().open();
+        return Holds.read(repository, context.writer()).readOpen();
     }
 
     private static Set<BackupId> damaged(BackupRepository repository, List<BackupEntry> foreign) throws IOException {

@@ -77,9 +77,7 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
                     if (writer.isPresent() && !holds.containsKey(writer.get())) {
                         holds.put(
                                 writer.get(),
-                                Holds.read(repository, writer.get())
-                                        .readLosses()
-                                        .open());
+                                Holds.read(repository, writer.get()).readOpen());
                     }
                     Series series =
                             new Series(writer, writer.map(holds::get).map(held -> held.ceiling(backup.sequence())));

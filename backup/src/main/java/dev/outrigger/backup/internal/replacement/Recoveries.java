@@ -48,16 +48,20 @@ final class Recoveries {
         this.onlyRead = onlyRead;
     }
 
-    /** Judges the restores from a location, and returns the backups whose restore has been complete and adopts others. */
-    List<BackupEntry> judge(BackupRepository repository) throws IOException {
+    /**
+     * Judges the restores from a location, and returns the backups whose restore has been complete and adopts others.
+     *
+     * @param known backups at that location whose manifests the caller has read
+     */
+    List<BackupEntry> judge(BackupRepository repository, List<BackupEntry> known) throws IOException {
         reviewed.add(repository.location());
-        Map<Recovery, BackupEntry> restored = find(repository);
+        Map<Recovery, BackupEntry> restored = find(repository, known);
         if (restored.isEmpty()) {
             return List.of();
         }
         // Without a notice, a hold is one that an earlier release has left.
         NavigableSet<Long> holds = data.record().sightings.isEmpty()
-                ? Holds.read(repository, writer).readLosses().open()
+                ? Holds.read(repository, writer).readOpen()
                 : new TreeSet<>();
         Predicate<BackupEntry> isLost = backup -> data.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
         RestoreVerdict verdict = RestoreVerdict.of(repository, writer, restored, isLost, data.record());
@@ -105,12 +109,12 @@ final class Recoveries {
         return times.max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     }
 
-    private Map<Recovery, BackupEntry> find(BackupRepository repository) throws IOException {
+    private Map<Recovery, BackupEntry> find(BackupRepository repository, List<BackupEntry> known) throws IOException {
         Map<Recovery, BackupEntry> found = new LinkedHashMap<>();
         for (Recovery recovery : data.record().recoveries) {
             if (recovery.location().map(repository.location()::equals).orElse(true)) {
                 try {
-                    find(repository, recovery).ifPresent(backup -> found.put(recovery, backup));
+                    find(repository, recovery, known).ifPresent(backup -> found.put(recovery, backup));
                 } catch (BadManifestException e) {
                     // The next process may have the right key, and the check of the upkeep tells operators.
                     LOG.debug("The manifest of the restored backup {} cannot be read", recovery.backup(), e);
@@ -120,10 +124,9 @@ final class Recoveries {
         return found;
     }
 
-    private Optional<BackupEntry> find(BackupRepository repository, Recovery recovery)
+    private Optional<BackupEntry> find(BackupRepository repository, Recovery recovery, List<BackupEntry> known)
             throws IOException, BadManifestException {
-        Optional<BackupEntry> backup = IndexedBackups.asBackup(
-                        repository, repository.manifests().readOrMalformed(recovery.backup()))
+        Optional<BackupEntry> backup = read(repository, recovery.backup(), known)
                 .filter(found -> recovery.backupTime().map(found.time()::equals).orElse(true));
         if (backup.isPresent() && recovery.location().isEmpty()) {
             withdrawDrops(repository, recovery);
@@ -140,6 +143,17 @@ final class Recoveries {
             }
         }
         return backup;
+    }
+
+    /** A foreign backup is read again, since its restore must adopt nothing if it was deleted meanwhile. */
+    private Optional<BackupEntry> read(BackupRepository repository, BackupId id, List<BackupEntry> known)
+            throws IOException, BadManifestException {
+        Optional<BackupEntry> own = known.stream()
+                .filter(backup -> backup.id().equals(id) && !data.isForeign(backup))
+                .findFirst();
+        return own.isPresent()
+                ? own
+                : IndexedBackups.asBackup(repository, repository.manifests().readOrMalformed(id));
     }
 
     /** The tool writes nothing to a location, so the node makes up for that. */

@@ -126,8 +126,8 @@ public final class Replacement {
         if (backups.stream()
                 .flatMap(backup -> backup.stamp().stream())
                 .anyMatch(stamp -> stamp.process().equals(process) && stamp.number() >= next)) {
-            process = context.newToken(); // A snapshot of a virtual machine has brought back this process with its
-            // memory.
+            // A snapshot of a virtual machine has brought back this process with its memory.
+            process = context.newToken();
         }
         Stamp stamp = new Stamp(
                 process,
@@ -205,7 +205,7 @@ public final class Replacement {
                 new Recovery(backup, Optional.of(source), Optional.empty(), back, now(), Recovery.Status.OTHER)));
         try (BackupRepository repository = repositories.open(source)) {
             if (!reviews.containsKey(source)) {
-                recoveries.judge(repository);
+                recoveries.judge(repository, List.of());
             }
             review(repository, false);
         } catch (IOException | RejectedRequestException e) {

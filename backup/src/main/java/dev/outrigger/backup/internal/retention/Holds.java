@@ -77,6 +77,11 @@ public final class Holds {
         return new Losses(names, listInterimRecords());
     }
 
+    /** Returns the sequence numbers of the holds after which nothing was restored. */
+    public NavigableSet<Long> readOpen() throws IOException {
+        return names.isEmpty() ? new TreeSet<>() : readLosses().open();
+    }
+
     /** Returns the interim backups of all losses. Reads the records after the holds, since a record is written before its hold is removed. */
     List<InterimName> readInterims() throws IOException {
         return Stream.concat(names.stream().map(InterimName::of), listInterimRecords().stream())
