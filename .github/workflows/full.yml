@@ -33,7 +33,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The step "downgrade" builds an earlier release.
+          # The step "downgrade" builds earlier releases.
           fetch-depth: 0
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2

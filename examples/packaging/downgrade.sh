@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Builds 0.4.0 from the history of the project. Its node and its tool must verify and restore a series that today's code has written with skipped
-# files, and from which it has removed single pieces. Then both versions continue that series and delete from it. Needs the whole history.
+# Builds earlier releases from the history of the project. The node and the tool of each must verify and restore a series that today's code has
+# written with skipped files, and from which it has removed single pieces. Then both versions continue that series and delete from it.
+# Needs the whole history.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 source examples/packaging/outside.sh
 
-release=959f1246
 home=$work/home
 location=file://$home/backups
 address=
@@ -67,7 +67,7 @@ back_up() {
     answer=$(post /backup "\"backup_id\":\"b$1\",\"rule\":\"default\"")
     expect "$answer" '"status":"completed"'
     if [[ $1 -gt 1 && $(field "$answer" added_bytes) -gt 6000000 ]]; then fail "b$1 shares too little: $answer"; fi
-    cp -R "$home/data" "$work/b$1"
+    cp -R "$home/data" "$home/b$1"
 }
 
 delete() { result "$(request "/api/v1/backups/$1?location=$location" --request DELETE)" >/dev/null; }
@@ -81,10 +81,10 @@ check() {
         expect "$(result "$(post "/backups/$id/verify")")" '"findings":[]'
         rm "$home"/data/*.sst
         expect "$(result "$(post /restore "\"backup_id\":\"$id\",\"restore_mode\":\"overwrite\"")")" '"status":"completed"'
-        same_files "$work/$id" "$home/data"
+        same_files "$home/$id" "$home/data"
         "${tool[@]}" verify "$home/backups" "$id" "${key[@]}" >/dev/null
-        "${tool[@]}" extract "$home/backups" "$id" --to "$work/$1/$id" "${key[@]}" >/dev/null
-        same_files "$work/$id" "$work/$1/$id/data/0"
+        "${tool[@]}" extract "$home/backups" "$id" --to "$home/$1-$id" "${key[@]}" >/dev/null
+        same_files "$home/$id" "$home/$1-$id/data/0"
         echo "[${SECONDS}s] $1: verifies and restores $id"
     done
 }
@@ -111,17 +111,18 @@ write_series() {
     stop
 }
 
+# continue_with_release VERSION
 continue_with_release() {
     local before cleanup
     before=$(stored_pieces)
-    start release 0.4.0
+    start "$1" "$1"
     cleanup=$(result "$(post /gc)")
     expect "$cleanup" '"orphans":0'
-    [[ $(stored_pieces) == "$before" ]] || fail "the cleanup of 0.4.0 has removed pieces: $cleanup"
-    check release b2 b4
+    [[ $(stored_pieces) == "$before" ]] || fail "the cleanup of $1 has removed pieces: $cleanup"
+    check "$1" b2 b4
     back_up 5
     delete b2
-    check release b5
+    check "$1" b5
     stop
 }
 
@@ -135,12 +136,19 @@ continue_with_today() {
     stop
 }
 
-git cat-file -e "$release^{commit}" || fail "commit $release: not found (expected: a clone with the whole history; run git fetch --unshallow)"
+# downgrade_to VERSION COMMIT: takes the source of the node from the standard input.
+downgrade_to() {
+    git cat-file -e "$2^{commit}" || fail "commit $2: not found (expected: a clone with the whole history; run git fetch --unshallow)"
+    git archive "$2" | build "$1" "$1"
+    cat >"$work/$1/SeriesNode.java"
+    rm -rf "$home"
+    write_series
+    continue_with_release "$1"
+    continue_with_today
+}
+
 link_repository
-git archive "$release" | build release 0.4.0
 git ls-files -z --cached --others --exclude-standard | tar --create --null --ignore-failed-read --files-from - | build today "$version"
 cp examples/packaging/SeriesNode.java "$work/today"
-sed '/\.immutable(/d' examples/packaging/SeriesNode.java >"$work/release/SeriesNode.java"
-write_series
-continue_with_release
-continue_with_today
+downgrade_to 0.4.0 959f1246 < <(sed '/\.immutable(/d' examples/packaging/SeriesNode.java)
+downgrade_to 0.5.0 2eafda76 <examples/packaging/SeriesNode.java
