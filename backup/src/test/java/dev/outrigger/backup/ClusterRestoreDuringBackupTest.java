@@ -143,6 +143,27 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
+    void aBackupWhoseClaimCannotBeWrittenIsRefusedAndCanBeRequestedAgain() throws Exception {
+        secondShard.release();
+        cluster.plans.setListener(new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                if (step.equals("write plan")) {
+                    throw new IOException("no majority");
+                }
+            }
+        });
+
+        assertThat(n1.post("/backup?wait=0", backupRequest("safety")))
+                .startsWith("503 ")
+                .contains("PlanStore");
+        n1.await(n1.jobs("backup").get(0).string("id"), "canceled");
+
+        cluster.plans.setListener(StepListener.NONE);
+        assertThat(n1.post("/backup", backupRequest("safety"))).startsWith("200 ");
+    }
+
+    @Test
     void cancelingTheBackupReleasesTheRestore() throws Exception {
         String backup = backUp();
         String restore = restoreBehind(backup);

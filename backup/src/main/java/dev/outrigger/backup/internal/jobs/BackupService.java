@@ -69,7 +69,13 @@ public final class BackupService {
         requireTables(tables);
         services.order().update(); // Refuses the request if no other member could learn of the backup.
         Task job = enqueue(request);
-        services.order().tryUpdate(); // Before the response, so that a later restore waits on any member.
+        try {
+            services.order().update(); // Before the response, so that a later restore waits on any member.
+        } catch (IOException | RuntimeException e) {
+            // The operator must not rely on a backup that a restore could overtake.
+            services.queue().cancel(job.id());
+            throw e;
+        }
         return job;
     }
 

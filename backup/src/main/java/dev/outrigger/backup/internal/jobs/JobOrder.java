@@ -86,7 +86,7 @@ public final class JobOrder {
     }
 
     /** Calls {@link #update}, and tells whether it has succeeded. */
-    boolean tryUpdate() {
+    private boolean tryUpdate() {
         try {
             update();
             return true;
