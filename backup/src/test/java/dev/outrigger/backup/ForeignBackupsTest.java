@@ -232,6 +232,17 @@ class ForeignBackupsTest {
     }
 
     @Test
+    void theNoticeNeverPutsAnInterimBackupOnTopOfARealOne() throws Exception {
+        host.loseTheDisk();
+        host.start();
+        host.requestBackup("empty", "\"table_names\":[\"orders\"]");
+        host.loseTheDisk();
+        host.start();
+
+        awaitNote("restore its backup real (made ", ") or empty (may be empty, made ");
+    }
+
+    @Test
     void aRequestedBackupOfOneTableThatNamesTheRuleDoesNotEndTheWait() throws Exception {
         host.requestBackup("users", "\"rule\":\"default\",\"table_names\":[\"users\"]");
         host.loseTheDisk();

@@ -61,7 +61,7 @@ final class LocationReview {
     /** Guarded by the lock. */
     private final IndexedBackups indexed;
 
-    private volatile List<BackupEntry> toRestore = List.of();
+    private volatile List<SuggestedBackup> toRestore = List.of();
 
     LocationReview(
             Location location,
@@ -80,7 +80,7 @@ final class LocationReview {
     }
 
     /** Returns the backups that the notice names, as of the last review. Does not block. */
-    List<BackupEntry> toRestore() {
+    List<SuggestedBackup> toRestore() {
         return toRestore;
     }
 
@@ -92,19 +92,18 @@ final class LocationReview {
      */
     List<BackupEntry> run(BackupRepository repository, boolean afresh) throws IOException {
         try {
-            StoreWatch.current()
-                    .call(
-                            () -> { // Its holder may hang with the store.
-                                lock.lockInterruptibly();
-                                return true;
-                            });
+            // The holder of the lock may hang with the store.
+            StoreWatch.current().call(() -> {
+                lock.lockInterruptibly();
+                return true;
+            });
         } catch (InterruptedException e) {
             throw Interrupts.toIoException(e);
         }
         try {
             // What the notice names may have been deleted.
-            indexed.forget(id ->
-                    afresh || toRestore.stream().anyMatch(named -> named.id().equals(id)));
+            indexed.forget(id -> afresh
+                    || toRestore.stream().anyMatch(named -> named.backup().id().equals(id)));
             return review(repository);
         } finally {
             lock.unlock();
@@ -289,8 +288,7 @@ final class LocationReview {
                                 .contains(repository.manifests().state(sighting.backup())))) {
             return;
         }
-        // If an older member has returned to a cluster that took itself for new, the backups in between may still be
-        // empty.
+        // If an older member has returned to a cluster that took itself for new, later backups may be empty.
         if (!(exists && sighting.isOlder() && backups.stream().anyMatch(LocationReview::hasDoubt))
                 && sighting.hold().isPresent()
                 && openHolds(repository).contains(sighting.hold().get())) {

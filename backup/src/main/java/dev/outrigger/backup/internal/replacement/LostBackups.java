@@ -68,7 +68,7 @@ final class LostBackups {
     }
 
     /** Returns the backups that the notice names: those that bring all tables back, and those of a later replacement, which may be real too. */
-    List<BackupEntry> toRestore(Set<BackupId> damaged) {
+    List<SuggestedBackup> toRestore(Set<BackupId> damaged) {
         List<BackupEntry> later = newestFirst.stream()
                 .takeWhile(backup -> doubt(backup) != Doubt.NONE)
                 .toList();
@@ -76,6 +76,7 @@ final class LostBackups {
                 .filter(backup -> doubt(backup) == Doubt.NONE)
                 .toList();
         return Stream.concat(toRestore(real, damaged).stream(), toRestore(later, damaged).stream())
+                .map(backup -> new SuggestedBackup(backup, doubt(backup)))
                 .toList();
     }
 

@@ -89,7 +89,7 @@ public final class Replacement {
     }
 
     /** Returns the backups of the own writer that the notice names. Does not block. */
-    List<BackupEntry> toRestore() {
+    List<SuggestedBackup> toRestore() {
         return data.record().notices().stream()
                 .flatMap(sighting -> requireNonNull(reviews.get(sighting.location())).toRestore().stream())
                 .toList();

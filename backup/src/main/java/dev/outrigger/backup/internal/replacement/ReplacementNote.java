@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.catalog.EntryStatus;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.ReadableUnits;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.manifest.Stamp.Doubt;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  *
  * @param since when the node started with new data; otherwise the time of the newest foreign backup
  * @param backups the last good older backup of some writers, the largest first, since those of an earlier replacement are empty
+ * @param doubts about the backups of the own writer
  * @param moreWriters how many writers are left out
  * @param unreadable the number of backups whose manifest this node cannot read
  * @param own the writer of this node, if it has foreign backups
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
 public record ReplacementNote(
         Instant since,
         List<BackupEntry> backups,
+        Map<BackupEntry, Doubt> doubts,
         long moreWriters,
         int unreadable,
         Optional<WriterName> own,
@@ -49,7 +52,7 @@ public record ReplacementNote(
 
     /** Returns empty if nothing was found. */
     static Optional<ReplacementNote> of(
-            PresentData data, List<BackupEntry> ofOwn, List<OlderBackups> listed, BackupContext context) {
+            PresentData data, List<SuggestedBackup> ofOwn, List<OlderBackups> listed, BackupContext context) {
         Doubt doubt = data.doubt();
         WriterName own = context.writer();
         List<OlderBackups> found = doubt == Doubt.OTHER_DATA ? List.of() : listed;
@@ -64,7 +67,8 @@ public record ReplacementNote(
                 .thenComparing(backup -> !backup.writer().equals(Optional.of(own))
                         && backup.time().isAfter(since));
         List<BackupEntry> all = Stream.concat(
-                        ofOwn.stream(), found.stream().flatMap(location -> location.ofOthers().stream()))
+                        ofOwn.stream().map(SuggestedBackup::backup),
+                        found.stream().flatMap(location -> location.ofOthers().stream()))
                 .toList();
         Comparator<BackupEntry> largestFirst =
                 likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0));
@@ -84,6 +88,9 @@ public record ReplacementNote(
                 : Optional.of(new ReplacementNote(
                         since,
                         shown,
+                        ofOwn.stream()
+                                .collect(Collectors.toMap(
+                                        SuggestedBackup::backup, SuggestedBackup::doubt, (first, same) -> first)),
                         more,
                         unreadable,
                         hasOwn ? Optional.of(own) : Optional.empty(),
@@ -177,15 +184,27 @@ public record ReplacementNote(
                 : "If this node replaces " + writer;
     }
 
+    /** Backups with different doubts have different data, so none of them is restored on top of the other. */
+    private String describe(List<BackupEntry> ofWriter) {
+        Map<Doubt, List<BackupEntry>> byDoubt = ofWriter.stream()
+                .collect(Collectors.groupingBy(this::doubtAbout, LinkedHashMap::new, Collectors.toList()));
+        return byDoubt.values().stream().map(this::describeSameData).collect(Collectors.joining(" or "));
+    }
+
+    private Doubt doubtAbout(BackupEntry backup) {
+        return doubts.getOrDefault(backup, backup.stamp().map(Stamp::doubt).orElse(Doubt.NONE));
+    }
+
     /** A newer backup of only some tables must be restored after the wider backup, not instead of it. */
-    private static String describe(List<BackupEntry> ofWriter) {
-        List<BackupEntry> widestFirst = ofWriter.stream()
+    private String describeSameData(List<BackupEntry> ofData) {
+        List<BackupEntry> widestFirst = ofData.stream()
                 .sorted(Comparator.comparingInt(backup -> -backup.tables().size()))
                 .toList();
         BackupEntry first = widestFirst.get(0);
         StringBuilder text = new StringBuilder(describe(first));
         for (BackupEntry next : widestFirst.subList(1, widestFirst.size())) {
-            boolean comesOnTop = !Set.copyOf(next.tables()).containsAll(first.tables())
+            boolean comesOnTop = !next.hasAllTables()
+                    && !Set.copyOf(next.tables()).containsAll(first.tables())
                     && next.time().isAfter(first.time());
             text.append(
                             comesOnTop
@@ -198,8 +217,9 @@ public record ReplacementNote(
         return text.toString();
     }
 
-    private static String describe(BackupEntry backup) {
-        return backup.id().clientId() + " (" + (backup.status() == EntryStatus.PARTIAL ? "partial, " : "") + "made "
+    private String describe(BackupEntry backup) {
+        return backup.id().clientId() + " (" + (backup.status() == EntryStatus.PARTIAL ? "partial, " : "")
+                + (doubtAbout(backup) == Doubt.NEW_DATA ? "may be empty, " : "") + "made "
                 + ReadableUnits.time(backup.time()) + ", " + backup.tables().size()
                 + (backup.tables().size() == 1 ? " table, " : " tables, ")
                 + ReadableUnits.size(backup.sizeBytes().orElse(0)) + ", at " + backup.location()

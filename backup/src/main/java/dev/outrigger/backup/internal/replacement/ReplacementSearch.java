@@ -215,7 +215,10 @@ public final class ReplacementSearch {
                 if (replacement.cluster().askMembers()) {
                     replacement.cluster().share();
                     // Another member may have adopted them.
-                    if (isListingDue() || !replacement.toRestore().stream().allMatch(data::isForeign)) {
+                    if (isListingDue()
+                            || !replacement.toRestore().stream()
+                                    .map(SuggestedBackup::backup)
+                                    .allMatch(data::isForeign)) {
                         long begin = now();
                         list();
                         pause = state().isPresent() ? PAUSE_FACTOR * (now() - begin) : 0;
