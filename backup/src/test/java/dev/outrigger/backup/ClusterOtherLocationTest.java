@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.context.Outages;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterOtherLocationTest {
 
     private final MemoryStore other = new MemoryStore();
+    private UnaryOperator<BackupsBuilder> settings = builder -> builder;
     private TestCluster cluster;
     private TestCluster.Node n1;
 
@@ -32,8 +35,8 @@ class ClusterOtherLocationTest {
     void start(@TempDir Path directory) throws IOException {
         cluster = new TestCluster(directory, builder -> {
             Repositories.StoreOpener usual = builder.opener.orElseThrow();
-            return builder.opener(
-                            location -> location.toString().equals(TwoLocations.UP) ? other : usual.open(location))
+            return settings.apply(builder)
+                    .opener(location -> location.toString().equals(TwoLocations.UP) ? other : usual.open(location))
                     .retryFor(Outages.MAX_DURATION);
         });
         n1 = cluster.node("n1");
@@ -89,6 +92,31 @@ class ClusterOtherLocationTest {
                     return backUp(TwoLocations.DOWN);
                 },
                 () -> backUp(TwoLocations.UP));
+    }
+
+    @Test
+    void aScheduledBackupPassesARestoreThatWaitsForTheBackupOfAnotherMember() throws Exception {
+        n1.await(backUp(TwoLocations.UP), "completed");
+        TestCluster.Node n3 = cluster.node("n3");
+        try (Hang hang = Hang.at(Operation.CREATE, "shard-")) {
+            cluster.node("n2").store.setHook(hang);
+            String safety = backUp(TwoLocations.DOWN);
+            hang.awaitRequest();
+            restore(TwoLocations.UP, "lower");
+            settings = builder ->
+                    builder.policy(BackupPolicy.at(TwoLocations.UP).backupEvery(Duration.ofMinutes(1), Duration.ZERO));
+            n3.close();
+            n3.start();
+
+            await().pollInterval(Duration.ofMillis(100)).until(() -> {
+                cluster.clock.advance(Duration.ofSeconds(1));
+                n3.post("/gc?dry_run=true", "{\"location\":\"" + TwoLocations.UP + "\"}"); // Wakes the queue.
+                return n3.jobs("backup").stream()
+                        .anyMatch(job -> job.string("state").equals("completed"));
+            });
+
+            assertThat(n1.job(safety).optionalString("finished_at")).isEmpty();
+        }
     }
 
     @Test

@@ -164,6 +164,27 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
+    void aWaitingBackupNamesTheMemberThatHasNotSwitched() {
+        cluster.node("n2").tables.setListener(new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                if (step.equals("commit")) {
+                    throw new IOException("not yet");
+                }
+            }
+        });
+        restore();
+        await().until(() -> n3.files(TestCluster.LOWER).containsValue("a at n1"));
+
+        String backup = jobIdOf(n1.post("/backup?wait=0", backupRequest("later")));
+
+        assertThat(await().until(() -> n1.job(backup), job -> job.longValue("waits") > 0)
+                        .string("last_error"))
+                .contains("not yet in place", "n2", "start it or remove it")
+                .doesNotContain("cancel");
+    }
+
+    @Test
     void cancelingTheBackupReleasesTheRestore() throws Exception {
         String backup = backUp();
         String restore = restoreBehind(backup);

@@ -12,6 +12,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
@@ -103,6 +104,34 @@ class RestoreDuringBackupTest {
     private static void assertRows(
             Map<TableName, Map<String, String>> actual, Map<TableName, Map<String, String>> expected) {
         assertThat(rows(actual, ORDERS, USERS)).isEqualTo(rows(expected, ORDERS, USERS));
+    }
+
+    @Test
+    void aRetriedBackupThatIsDiscardedLeavesItsTablesAlone() throws IOException {
+        node.store(OTHER).setHook(new MemoryStore.Hook() {
+            private volatile boolean refuses;
+
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                if (refuses || (operation == MemoryStore.Operation.CREATE && name.startsWith("shard-"))) {
+                    refuses = true;
+                    throw new StoreException(StoreException.Kind.REFUSED, "Access is denied.");
+                }
+            }
+        });
+        String backup = jobIdOf(node.post("/backup?wait=0", TwoLocations.body("safety", OTHER, "")));
+        node.await(backup, "failed");
+        String restore;
+        try (Hang hang = new Hang((operation, name) -> true)) {
+            node.store(OTHER).setHook(hang);
+            node.post("/jobs/" + backup + "/retry", "");
+            hang.awaitRequest();
+            restore = restoreBehind(backup);
+        }
+
+        assertThat(node.await(backup, "failed").string("last_error")).contains("discarded");
+        assertThat(node.await(restore, "failed").string("last_error")).contains("left alone");
+        assertRows(node.tables.contents(), today);
     }
 
     @Test

@@ -153,8 +153,8 @@ public final class BackupTask extends JobAttempt {
             Optional<String> restore = turn.postpone();
             if (restore.isPresent() && control.mayWait()) {
                 throw TaskFailure.waiting(
-                        "The backup waits for " + restore.get()
-                                + ". It begins by itself after that restore. If the restore cannot finish, cancel it.",
+                        "The backup waits for " + restore.get() + ". It begins by itself after that restore. "
+                                + turn.wayOut(),
                         e);
             }
             snapshots.close();
@@ -163,8 +163,8 @@ public final class BackupTask extends JobAttempt {
                     ? overtaken()
                     : failed(
                             "{}",
-                            "The backup has waited longer than maxWait for " + restore.get()
-                                    + ". Request it again when the restored tables are in place.");
+                            "The backup has waited longer than maxWait for " + restore.get() + ". " + turn.wayOut()
+                                    + " Then request the backup again.");
         }
     }
 

@@ -6,11 +6,13 @@ import dev.outrigger.backup.internal.jobs.BackupClaim.State;
 import dev.outrigger.backup.internal.restore.RestorePlan;
 import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The part of one backup attempt in the {@link JobOrder}: it waits for restores, and goes on only while it has its claim. */
 final class BackupTurn implements RestoreFence {
@@ -59,10 +61,12 @@ final class BackupTurn implements RestoreFence {
                 throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
             }
         }
-        // That work is older than the claim, as after the retry of an ended job. No restore since then could know of
-        // it.
-        boolean hasGap = control.task().fencingToken() > 1 && earlier.exists();
-        claims.update(job, claim -> claim.passing(ahead).with(hasGap ? State.REVOKED : State.BEGUN));
+        if (control.task().fencingToken() > 1 && earlier.exists()) {
+            // After the retry of an ended job, that work is older than the claim, and may span a restore.
+            // The claim stays until the job has failed, so that a waiting restore leaves the tables alone.
+            throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
+        }
+        claims.update(job, claim -> claim.passing(ahead).with(State.BEGUN));
     }
 
     @Override
@@ -84,7 +88,21 @@ final class BackupTurn implements RestoreFence {
         }
     }
 
-    /** Prepares the wait of an attempt that was stopped, and names the restore. Empty if the backup has lost its claim instead. */
+    /** Says how an operator ends the wait. A cancellation does not take back a table to which the cluster has switched. */
+    String wayOut() {
+        String late = awaited.filter(plan -> !plan.isLocal()).stream()
+                .flatMap(plan -> plan.tables().stream())
+                .flatMap(table -> table.pendingSwaps().stream())
+                .map(NodeAddress::value)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return late.isEmpty()
+                ? "If the restore cannot finish, cancel it."
+                : "A restored table is not yet in place on " + late
+                        + ". If such a member is down, start it or remove it from the cluster.";
+    }
+
+    /** Prepares the wait of an attempt that was stopped, and names the restore. Empty if the backup must be discarded instead. */
     Optional<String> postpone() {
         return awaited.map(plan -> {
             order.setPostponed(job, true);

@@ -107,8 +107,7 @@ public final class JobOrder {
         }
         List<BackupClaim> own = (unclaimed.isEmpty() ? found : claims.list())
                 .stream().filter(this::isOwn).toList();
-        // After the claims, so that a backup that has just begun is not compared with the restore that it has waited
-        // for.
+        // After the claims, or a backup that has just begun could be compared with the restore before it.
         List<RestorePlan> restores = own.isEmpty() ? List.of() : restores();
         for (BackupClaim claim : own) {
             update(claim, restores);
@@ -223,10 +222,15 @@ public final class JobOrder {
         return claims.list().stream().filter(claim -> claim.holdsBack(plan)).findFirst();
     }
 
-    /** Tells whether a restore gets nowhere: a member reports an obstacle, or it waits for a store, perhaps behind a backup of this node. */
+    /**
+     * Tells whether a restore may get nowhere: a member reports an obstacle, or it waits for a store, perhaps behind a backup. The backup of
+     * another member always counts, since this node cannot see whether that one waits for its store.
+     */
     boolean isStalled(RestorePlan plan) throws IOException {
-        Optional<Task> backup = awaitedBy(plan).flatMap(claim -> queue.find(claim.job()));
+        Optional<BackupClaim> awaited = awaitedBy(plan);
+        Optional<Task> backup = awaited.flatMap(claim -> queue.find(claim.job()));
         return !plan.obstacles().isEmpty()
+                || awaited.filter(claim -> !isOwn(claim)).isPresent()
                 || Stream.concat(backup.stream(), RestoreTask.jobs(queue, plan.restore()).stream())
                         .anyMatch(JobOrder::waitsForStore);
     }
