@@ -71,15 +71,20 @@ final class KeptBackupsInBucketTest {
         return node.delete("/api/v1/backups/" + id + "?last=true&location=" + location.url());
     }
 
+    /** The node that restores would make no backups of these tables meanwhile. */
     @Test
-    void aBackupStaysWhileItIsRestoredThoughTheNodeMakesNewerOnes() throws Exception {
+    void aBackupStaysWhileAnotherNodeRestoresItThoughItsWriterMakesNewerOnes() throws Exception {
         try (BlockingProxy proxy = proxy("GET", "shard-");
-                NodeProcess node = launch("node", proxy).awaitReadiness()) {
+                BlockingProxy none = proxy("PUT", "none");
+                NodeProcess node = launch("node", none);
+                NodeProcess reader = launch("reader", proxy)) {
+            node.awaitReadiness();
+            reader.awaitReadiness();
             NodeContent content = NodeContent.begin(node, GOOD);
             backUp(node, "good");
             content.write(node, BAD);
             HttpResponse<String> begun =
-                    node.post("/api/v1/restore", request("good", ",\"restore_mode\":\"overwrite\""));
+                    reader.post("/api/v1/restore", request("good", ",\"restore_mode\":\"overwrite\""));
             assertThat(begun.statusCode()).as(begun.body()).isEqualTo(202);
             await("the first shard").until(proxy::isReached);
 
@@ -90,9 +95,10 @@ final class KeptBackupsInBucketTest {
 
             proxy.release();
             String job = NodeJobs.json(begun).string("job_id");
-            assertThat(NodeJobs.awaitEnd(node, job).state()).isEqualTo("completed");
+            assertThat(NodeJobs.awaitEnd(reader, job).state()).isEqualTo("completed");
             for (String table : NodeContent.TABLES) {
-                assertThat(content.read(node, table, table, List.of(GOOD, BAD))).containsExactly(GOOD);
+                assertThat(content.read(reader, table, table, List.of(GOOD, BAD)))
+                        .containsExactly(GOOD);
             }
         }
     }

@@ -58,7 +58,8 @@ final class PausedWriterTest {
                 debugger.close();
                 NodeJobs.awaitAll(first);
 
-                assertThat(location.leftoversOfJobs()).isEmpty();
+                // The first process may have noticed the backup of its copy.
+                assertThat(location.leftoversOfJobs()).allMatch(name -> name.contains("~hold~"));
                 assertUndamaged(first, location, ID);
             }
         }

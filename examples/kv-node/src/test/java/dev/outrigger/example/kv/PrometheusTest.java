@@ -109,10 +109,13 @@ final class PrometheusTest {
         }
     }
 
+    /** A scrape that times out closes its connection, so the timeout must leave a busy machine time for a handshake. */
     private static String job(String name, int opsPort, String more) {
         return """
                   - job_name: %s
                     scheme: https
+                    scrape_interval: 3s
+                    scrape_timeout: 3s
                     static_configs:
                       - targets: ['localhost:%d']
                 """.formatted(name, opsPort).indent(0) + more.indent(0);
