@@ -35,6 +35,42 @@ final class Operator {
     private final Rules rules;
     private final List<Volume> snapshots = new ArrayList<>();
 
+    private final List<Step> daily = List.of(
+            this::night,
+            this::night,
+            this::night,
+            this::backUp,
+            this::restart,
+            this::stayDown,
+            this::restore,
+            this::restore,
+            this::dismiss,
+            this::takeSnapshot,
+            this::askTool,
+            this::dropTable,
+            this::runReplica,
+            this::restoreWithTool);
+    private final List<Step> accidents = List.of(
+            this::lose, this::lose, this::revert, this::copy, this::copy, this::toggleMount, this::stall, this::stall);
+    private final List<Step> whileStalled = List.of(
+            this::release,
+            this::restore,
+            this::fail,
+            this::restore,
+            this::restoreWithTool,
+            this::fourNights,
+            this::cancel);
+    private final List<Step> whileRestoreWaits = List.of(this::cancel, this::fail, this::cancel);
+    private final List<Step> whileNoticed = List.of(
+            this::restore,
+            this::restore,
+            this::restoreWithTool,
+            this::dismiss,
+            this::backUp,
+            this::night,
+            this::lose,
+            this::askTool);
+
     @FunctionalInterface
     private interface Step {
         void take(Node node) throws Exception;
@@ -47,53 +83,14 @@ final class Operator {
     }
 
     void play() throws Exception {
-        List<Step> daily = List.of(
-                this::night,
-                this::night,
-                this::night,
-                this::backUp,
-                this::restart,
-                this::stayDown,
-                this::restore,
-                this::restore,
-                this::dismiss,
-                this::takeSnapshot,
-                this::askTool,
-                this::dropTable,
-                this::runReplica,
-                this::restoreWithTool);
-        List<Step> accidents = List.of(
-                this::lose,
-                this::lose,
-                this::revert,
-                this::copy,
-                this::copy,
-                this::toggleMount,
-                this::stall,
-                this::stall);
-        List<Step> whileStalled = List.of(
-                this::release,
-                this::restore,
-                this::fail,
-                this::restore,
-                this::restoreWithTool,
-                this::fourNights,
-                this::cancel);
-        List<Step> whileNoticed = List.of(
-                this::restore,
-                this::restore,
-                this::restoreWithTool,
-                this::dismiss,
-                this::backUp,
-                this::night,
-                this::lose,
-                this::askTool);
         boolean hasAccidents = !choices.oneIn(5);
         begin(hasAccidents);
         for (int steps = 0; choices.beginStep(steps < STEPS); steps++) {
             Node node = choices.pick(world.nodes);
             write(node);
-            if (node.stall.isActive() && !choices.oneIn(3)) {
+            if (node.stall.isActive() && !node.volume.restores.isEmpty() && choices.oneIn(2)) {
+                choices.pick(whileRestoreWaits).take(node);
+            } else if (node.stall.isActive() && !choices.oneIn(3)) {
                 choices.pick(whileStalled).take(node);
             } else if (node.showsNotice() && !choices.oneIn(3)) {
                 choices.pick(whileNoticed).take(node);
