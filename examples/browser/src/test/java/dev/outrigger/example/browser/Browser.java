@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -166,9 +167,12 @@ public final class Browser implements AutoCloseable {
         return driver.findElement(By.cssSelector(selector)).getText();
     }
 
-    /** Clicks on the element with a text or an accessible name. */
+    /** Clicks on the element with a text or an accessible name. A refresh of the page may replace it just before the click. */
     public void click(String name) {
-        element(name).click();
+        Awaitility.await()
+                .pollInSameThread()
+                .ignoreException(StaleElementReferenceException.class)
+                .untilAsserted(() -> element(name).click());
     }
 
     /** Returns the link or the button with a text or an accessible name. */
