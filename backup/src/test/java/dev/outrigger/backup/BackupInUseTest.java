@@ -9,6 +9,7 @@ import static dev.outrigger.backup.TestNode.problem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -48,15 +49,13 @@ class BackupInUseTest {
     @TempDir
     Path directory;
 
+    private BackupPolicy policy = BackupPolicy.at(TEST_LOCATION).keepLast(1);
     private TestNode node;
     private final CountDownLatch release = new CountDownLatch(1);
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode(
-                        directory,
-                        builder -> builder.policy(BackupPolicy.at(TEST_LOCATION).keepLast(1)))
-                .start();
+        node = new TestNode(directory, builder -> builder.policy(policy)).start();
         backUp("good");
     }
 
@@ -70,6 +69,16 @@ class BackupInUseTest {
         assertThat(awaitResponse(node.send(Method.POST, "/backup", backupRequest(id, DEFAULT_RULE))))
                 .startsWith("200 ");
         collectGarbage();
+    }
+
+    /** Returns the id. Only a scheduled backup passes a restore of its tables that waits for the store. */
+    private String backUpBySchedule() {
+        int before = node.jobs("backup").size();
+        node.advance(Duration.ofHours(1));
+        Awaitility.await().until(() -> node.jobs("backup").size() > before);
+        JsonObject job = node.await(node.jobs("backup").get(0).string("id"), "completed");
+        collectGarbage();
+        return job.object("result").string("backup_id");
     }
 
     private void collectGarbage() {
@@ -115,18 +124,27 @@ class BackupInUseTest {
     void aBackupDoesNotExpireWhileANodeWithBadDataRestoresIt() throws Exception {
         node.tables.put("orders", Map.of("0/data/a", "bad"));
         node.tables.put("users", Map.of("0/data/c", "bad"));
-        String job = restoreSlowly();
-        backUp("bad-1");
-        backUp("bad-2");
-        assertThat(ids()).containsExactly("bad-2", "good");
+        policy = policy.backupEvery(Duration.ofHours(1), Duration.ZERO);
+        node.restart();
+        String job;
+        String newest;
+        try (Hang hang = Hang.at(Operation.READ, "shard-0-users")) {
+            node.store().setHook(hang);
+            job = jobIdOf(node.post("/restore", backupRequest("good", OVERWRITE + ",\"table_names\":[\"users\"]")));
+            hang.awaitRequest();
+            node.advance(StoreWatch.MAX_SILENCE);
+            Outage.awaitWaiting(() -> node.job(job));
+            backUpBySchedule();
+            newest = backUpBySchedule();
+            assertThat(ids()).containsExactly(newest, "good");
+        }
 
-        release.countDown();
         assertThat(node.await(job, "completed").object("result").string("status"))
                 .isEqualTo("completed");
         assertThat(node.tables.contents(USERS).orElseThrow()).containsEntry("shards/0/data/c", "gamma");
         assertThat(markers()).isEmpty();
         collectGarbage();
-        assertThat(ids()).containsExactly("bad-2");
+        assertThat(ids()).containsExactly(newest);
     }
 
     @Test
