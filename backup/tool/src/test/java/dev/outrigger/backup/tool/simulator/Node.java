@@ -6,6 +6,8 @@ import dev.outrigger.backup.ManualClock;
 import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
@@ -99,6 +101,19 @@ final class Node {
                         || (job.state() == TaskState.PENDING
                                 && job.due().isAfter(clock.instant())
                                 && (holdsBackRestores || mayPause || job.type().equals("schedule"))));
+    }
+
+    /** Tells whether a job pauses after a failed request, as when a copy of the node has removed its files. Only time ends that. */
+    boolean waitsForStore(List<Task> jobs) {
+        return !stall.isActive()
+                && jobs.stream()
+                        .anyMatch(job -> job.state() == TaskState.PENDING
+                                ? job.due().isAfter(clock.instant())
+                                        && job.lastError()
+                                                .filter(StoreException::describesWait)
+                                                .isPresent()
+                                : job.state() == TaskState.RUNNING
+                                        && TaskControl.isWaiting(job.progress().phase()));
     }
 
     private static boolean isBackup(Task job) {

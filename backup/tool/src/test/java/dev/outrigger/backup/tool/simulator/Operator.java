@@ -8,6 +8,7 @@ import dev.outrigger.backup.tool.Run;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -249,10 +250,14 @@ final class Operator {
             String tables = choices.oneIn(3)
                     ? ",\"table_names\":[\"" + choices.pick(List.copyOf(backup.tables.keySet())) + "\"]"
                     : "";
-            boolean mustWait = node.unfinishedBackups().stream()
-                    .map(job -> BackupRequest.decode(job.payload()))
-                    .anyMatch(request -> request.tables().isEmpty()
-                            && node.volume.promised.containsKey(request.id().value()));
+            List<TaskId> awaited = node.unfinishedBackups().stream()
+                    .filter(job -> {
+                        BackupRequest request = BackupRequest.decode(job.payload());
+                        return request.tables().isEmpty()
+                                && node.volume.promised.containsKey(request.id().value());
+                    })
+                    .map(Task::id)
+                    .toList();
             Map<String, Table> before = node.volume.read();
             world.log("restore " + backup + " on " + node + tables);
             node.running
@@ -261,8 +266,8 @@ final class Operator {
                             "/restore",
                             request(backup.site, backup.id, ",\"restore_mode\":\"overwrite\"" + tables))
                     .ifPresent(job -> node.volume.restores.put(job, backup));
-            if (mustWait) {
-                rules.checkRestoreWaits(node, before);
+            if (!awaited.isEmpty()) {
+                rules.checkRestoreWaits(node, before, awaited);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool.simulator;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
@@ -237,14 +238,14 @@ record Rules(World world) {
     }
 
     /** Checks that a restore has changed nothing, unless it has ended a stall, so that the requested backups could run first. */
-    void checkRestoreWaits(Node node, Map<String, Table> before) throws Exception {
-        int known = world.backups.size();
+    void checkRestoreWaits(Node node, Map<String, Table> before, List<TaskId> awaited) throws Exception {
         observe();
+        // The jobs tell, since retention may already have deleted their backups.
         require(
                 node.volume.read().equals(before)
-                        || world.backups.stream()
-                                .skip(known)
-                                .anyMatch(backup -> node.volume.promised.containsKey(backup.id)),
+                        || node.running.jobs().stream()
+                                .filter(job -> awaited.contains(job.id()))
+                                .allMatch(job -> job.state() == TaskState.COMPLETED),
                 "a restore has overtaken a requested backup",
                 node);
     }

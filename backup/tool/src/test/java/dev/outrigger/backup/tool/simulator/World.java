@@ -139,6 +139,11 @@ final class World {
         long asked = node.stall.asked();
         BooleanSupplier isAtRest = () -> {
             List<Task> jobs = node.running.jobs();
+            if (node.waitsForStore(jobs)) {
+                clock.advance(Duration.ofSeconds(1));
+                node.wakeUp();
+                return false;
+            }
             return (!node.stall.isActive() || node.stall.asked() > asked + 1)
                     && node.isAtRest(jobs)
                     && !hasBackgroundThread()
