@@ -428,10 +428,12 @@ final class Operator {
             node.stall.hang();
             rules.check();
         }
+        Map<String, Backup> waiting = Map.copyOf(node.volume.restores);
         List<Task> newestFirst = new ArrayList<>(node.unfinishedBackups());
         Collections.reverse(newestFirst); // Otherwise the next one could begin.
         newestFirst.forEach(job -> node.running.send(Method.POST, "/jobs/" + job.id() + "/cancel", "{}"));
         rules.check();
+        rules.checkReleased(node, waiting);
         node.stall.endHang();
     }
 }

@@ -250,6 +250,17 @@ record Rules(World world) {
                 node);
     }
 
+    /** Checks that the restores which have waited for canceled backups have completed, unless their own backup is gone. */
+    void checkReleased(Node node, Map<String, Backup> restoresByJob) {
+        for (Task job : node.running.jobs()) {
+            Backup source = restoresByJob.get(job.id().value());
+            require(
+                    source == null || !source.isVisible() || job.state() == TaskState.COMPLETED,
+                    "a cancellation has not released a restore",
+                    job.lastError());
+        }
+    }
+
     /** Checks that no restore has replaced a table for which the backup that it has waited for has failed. */
     void checkUnsavedTables(Node node, Map<String, Table> before, List<Backup> made) throws IOException {
         Map<String, Table> after = node.volume.read();
