@@ -273,6 +273,11 @@ public interface ObjectStore extends AutoCloseable {
         return new SendLimits(Integer.MAX_VALUE, Duration.ofDays(1), readAhead().memory());
     }
 
+    /** Returns how many small requests one step of a job should have open at once. With 1, they need no threads. */
+    default int parallelRequests() {
+        return 1;
+    }
+
     /** Deletes an object, if it exists. */
     void delete(ObjectName name) throws IOException;
 

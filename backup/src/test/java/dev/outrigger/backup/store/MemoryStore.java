@@ -275,6 +275,16 @@ public final class MemoryStore implements ObjectStore {
         forEach(prefix, visitor);
     }
 
+    /** Lets all clients send requests at once, as they do to a real store. Otherwise their order is the same in each run. */
+    public void allowParallelRequests(int requests) {
+        contents.parallelRequests = requests;
+    }
+
+    @Override
+    public int parallelRequests() {
+        return parent.map(MemoryStore::parallelRequests).orElse(contents.parallelRequests);
+    }
+
     @Override
     public void delete(ObjectName name) throws IOException {
         runWithHook(Operation.DELETE, name.value(), () -> contents.remove(name));
@@ -353,6 +363,7 @@ public final class MemoryStore implements ObjectStore {
         private final List<String> disturbedLinks = new CopyOnWriteArrayList<>();
         private volatile Predicate<ObjectName> linked = name -> false;
         private volatile long changes;
+        private volatile int parallelRequests = 1;
         private volatile int listingDelay;
         private volatile long unlisted;
         private volatile InstantSource clock = InstantSource.system();

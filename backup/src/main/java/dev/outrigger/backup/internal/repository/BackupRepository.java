@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.ShardThreads;
@@ -195,6 +196,11 @@ public final class BackupRepository implements AutoCloseable {
     /** Returns a removal of files, which reports its progress to a job. */
     public FileRemoval removal(JobControl control) {
         return new FileRemoval(store, signer, control);
+    }
+
+    /** Returns the means to send requests that need not wait for each other. */
+    public ParallelRequests requests() {
+        return ParallelRequests.of(store);
     }
 
     /** See {@link ObjectStore#sendLimits}. */

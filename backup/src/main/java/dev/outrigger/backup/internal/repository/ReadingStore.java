@@ -85,6 +85,11 @@ public abstract class ReadingStore implements ObjectStore {
     }
 
     @Override
+    public int parallelRequests() {
+        return store.parallelRequests();
+    }
+
+    @Override
     public ReadAhead readAhead() {
         return store.readAhead();
     }

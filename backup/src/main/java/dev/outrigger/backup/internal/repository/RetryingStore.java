@@ -195,6 +195,11 @@ final class RetryingStore implements ObjectStore {
     }
 
     @Override
+    public int parallelRequests() {
+        return store.parallelRequests();
+    }
+
+    @Override
     public ReadAhead readAhead() {
         return store.readAhead();
     }

@@ -183,6 +183,11 @@ final class WatchedStore implements ObjectStore {
     }
 
     @Override
+    public int parallelRequests() {
+        return store.parallelRequests();
+    }
+
+    @Override
     public ReadAhead readAhead() {
         return store.readAhead();
     }

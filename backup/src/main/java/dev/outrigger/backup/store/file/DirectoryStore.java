@@ -50,6 +50,9 @@ import java.util.stream.Collectors;
  */
 public final class DirectoryStore implements ReportingStore {
 
+    /** The directory may be on a network file system. */
+    private static final int PARALLEL_REQUESTS = 16;
+
     /** How many names a listing keeps: at most a sixteenth of the heap. The directory is read again for each such part. */
     private static final int NAMES_IN_MEMORY =
             (int) Math.max(20_000, Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 16 / 150));
@@ -315,6 +318,11 @@ public final class DirectoryStore implements ReportingStore {
     @Override
     public ObjectStore pieces() throws IOException {
         return new DirectoryStore((FileLocation) location.child(PIECES), allowedLocations).reportingTo(answered);
+    }
+
+    @Override
+    public int parallelRequests() {
+        return PARALLEL_REQUESTS;
     }
 
     @Override

@@ -46,6 +46,9 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  */
 public final class S3Store implements ReportingStore {
 
+    /** A bucket needs some 20 ms for each request, and there can be 10,000 shards. */
+    private static final int MAX_PARALLEL_REQUESTS = 32;
+
     /** The cheaper storage classes bill a smaller object as if it had this length. */
     private static final int MIN_BILLED_BYTES = 128 << 10;
 
@@ -262,6 +265,14 @@ public final class S3Store implements ReportingStore {
     @Override
     public ObjectStore pieces() throws IOException {
         return new S3Store(bucket.connection(), (S3Location) bucket.location().child(PIECES), bucket.answered());
+    }
+
+    /** Leaves most connections to transfers and to other jobs. */
+    @Override
+    public int parallelRequests() {
+        return Math.min(
+                MAX_PARALLEL_REQUESTS,
+                Math.max(1, bucket.connection().settings().maxConnections() / 4));
     }
 
     @Override
