@@ -72,7 +72,7 @@ final class ClusterSampleWriter {
         cluster.node("n3").store.setHook(new Hook() {
             @Override
             public void before(Operation operation, String name) throws IOException {
-                if (operation != Operation.READ && name.equals("shard-2-upper-tuesday.pieces")) {
+                if (operation != Operation.READ && PlainNames.of(name).equals("shard-2-upper-tuesday.pieces")) {
                     writes.countDown();
                     StoreHooks.awaitLatch(new CountDownLatch(1)); // until the node stops
                 }

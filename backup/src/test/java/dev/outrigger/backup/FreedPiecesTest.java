@@ -13,7 +13,6 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.http.Method;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +65,7 @@ class FreedPiecesTest {
     @Test
     void theJobAfterTheBackupHasRemovedThePiecesThatOnlyTheDeletedBackupUsed() throws IOException {
         byte[] list = node.store()
-                .read(new ObjectName("shard-0-orders-b2.pieces"), 1 << 20)
+                .read(PlainNames.find(node.store(), "shard-0-orders-b2.pieces"), 1 << 20)
                 .orElseThrow();
         List<String> stored = new ArrayList<>();
         node.store()

@@ -208,7 +208,7 @@ class IncrementalBackupsTest {
                 .asString()
                 .startsWith(
                         "Backup b2 is damaged (missing files: 0, corrupt files: 1). Make a new backup, or put back");
-        assertThat(finding.string("file")).isEqualTo("shard-0-users-b2.pieces");
+        assertThat(PlainNames.of(finding.string("file"))).isEqualTo("shard-0-users-b2.pieces");
         assertThat(finding.string("reason")).startsWith("piece: pieces/" + piece + " has changed since it was written");
         assertThat(statuses()).isEqualTo(Map.of("b1", "damaged", "b2", "damaged", "b3", "completed"));
         assertThat(next.series()).isNotEqualTo(first.series());
@@ -234,7 +234,8 @@ class IncrementalBackupsTest {
         start(builder -> builder);
         backUp("b1");
         backUp("b2");
-        node.store().replace(new ObjectName("shard-0-users-b2.pieces"), "pieces/other 1\n".getBytes(UTF_8));
+        node.store()
+                .replace(PlainNames.find(node.store(), "shard-0-users-b2.pieces"), "pieces/other 1\n".getBytes(UTF_8));
 
         assertThat(backUp("b3").addedBytes()).isGreaterThan(800_000);
         assertThat(run("/backups/b2/verify").longValue("corrupt")).isEqualTo(1);
@@ -248,7 +249,7 @@ class IncrementalBackupsTest {
         String series = backUp("b1").series().orElseThrow().value();
         List<Manifest> later = List.of(backUp("b2"), backUp("b3"), backUp("b4"));
 
-        node.store().delete(new ObjectName("shard-0-users-b1.pieces"));
+        node.store().delete(PlainNames.find(node.store(), "shard-0-users-b1.pieces"));
         delete("b1", "");
         assertThat(run("/backups/b2/verify").string("status")).isEqualTo("fine");
         for (StoredObject piece : pieces()) {

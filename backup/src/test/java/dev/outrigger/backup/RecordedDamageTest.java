@@ -86,7 +86,7 @@ class RecordedDamageTest {
 
     @Test
     void aBackupRecordsThatTheListOfItsBaseIsGone() throws Exception {
-        node.store().delete(new ObjectName("shard-0-users-b2.pieces"));
+        node.store().delete(PlainNames.find(node.store(), "shard-0-users-b2.pieces"));
 
         operator.backUp("b3");
 
@@ -109,7 +109,7 @@ class RecordedDamageTest {
 
     @Test
     void aMissingListHidesNoMissingPieceAndASecondRequestAddsNoResult() throws Exception {
-        node.store().delete(new ObjectName("shard-0-users-b2.pieces"));
+        node.store().delete(PlainNames.find(node.store(), "shard-0-users-b2.pieces"));
         pieces.delete(operator.sharedPiece());
 
         node.post("/restore", operator.restoreRequest("b2"));
@@ -131,7 +131,7 @@ class RecordedDamageTest {
 
     @Test
     void aRehearsalRecordsDamagedMetadata() throws Exception {
-        node.store().replace(new ObjectName("users-b2-metadata.json"), new byte[1]);
+        node.store().replace(PlainNames.find(node.store(), "users-b2-metadata.json"), new byte[1]);
 
         operator.run("/backups/b2/prove");
 

@@ -37,7 +37,7 @@ final class StoreHooks {
         return new Hook() {
             @Override
             public void before(Operation operation, String name) throws IOException {
-                if (operation == failing && name.endsWith(suffix)) {
+                if (operation == failing && (name.endsWith(".pieces") ? PlainNames.of(name) : name).endsWith(suffix)) {
                     throw new StoreException(
                             StoreException.Kind.WAIT, "no answer", "canary: /var/secret " + name, null);
                 }

@@ -89,7 +89,7 @@ public final class StoredBackup {
     public Set<String> names() throws IOException {
         Set<String> names = new TreeSet<>();
         for (StoredObject object : objects()) {
-            if (!names.add(object.name().value().replaceFirst("~[a-z][0-9a-z]{5}(?=[.-])", ""))) {
+            if (!names.add(PlainNames.of(object.name().value()))) {
                 throw new AssertionError("there twice: " + object.name());
             }
         }

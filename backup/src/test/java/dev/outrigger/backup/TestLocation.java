@@ -298,7 +298,7 @@ public final class TestLocation {
         @Override
         public void after(MemoryStore.Operation operation, String name) throws IOException {
             faults.after(operation, name);
-            if ((operation + " " + name).equals(last)) {
+            if ((operation + " " + PlainNames.of(name)).equals(last)) {
                 faults = FaultInjector.crashAfter(0);
             }
         }

@@ -90,9 +90,10 @@ class UnreadableFileTest {
         "users-b1-metadata.json, prove",
         "users-b1-metadata.json, restore"
     })
-    void listsAndMetadataAreInDoubtToo(String file, String reader) throws Exception {
+    void listsAndMetadataAreInDoubtToo(String plain, String reader) throws Exception {
         start(INCREMENTAL);
         operator.backUp("b1");
+        String file = PlainNames.find(node.store(), plain).value();
         node.store().setHook(StoreHooks.unreadable(file, badSector()));
 
         if (reader.equals("restore")) {
@@ -259,9 +260,10 @@ class UnreadableFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shard-0-users-b1.pieces", "b1-cluster-metadata.json"})
-    void anUnreadableBaseCostsTheNextBackupOnlyAnUpload(String file) throws Exception {
+    void anUnreadableBaseCostsTheNextBackupOnlyAnUpload(String plain) throws Exception {
         start(INCREMENTAL);
         operator.backUp("b1");
+        String file = PlainNames.find(node.store(), plain).value();
         node.store().setHook(StoreHooks.unreadable(file, badSector()));
 
         operator.backUp("b2");

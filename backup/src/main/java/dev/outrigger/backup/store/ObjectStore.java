@@ -213,6 +213,11 @@ public interface ObjectStore extends AutoCloseable {
         }
     }
 
+    /** Tells whether a listing reads all names of the location, whatever its prefix. Then one listing should serve many prefixes. */
+    default boolean listsAllNames() {
+        return false;
+    }
+
     /** Lists the objects with a prefix whose storage class can be an archive, ascending by name. Only {@link #status} tells whether it is one now. */
     default void forEachArchivable(String prefix, Visitor visitor) throws IOException {}
 

@@ -10,13 +10,16 @@ import dev.outrigger.backup.internal.create.ShardBackup;
 import dev.outrigger.backup.internal.create.WrittenObjects;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.BaseCache;
 import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -45,7 +48,10 @@ public final class AssignedShardBackup {
     private final List<String> explanations = new CopyOnWriteArrayList<>();
     private final ReusableShards earlier;
     private final LockFence fence;
-    private final SeriesBases.Cache bases;
+    private final BaseCache bases;
+
+    /** Set before the snapshot is taken, which may keep its engine paused. */
+    private Optional<SeriesBases> series = Optional.empty();
 
     /** What is at the location, by the ids of the shards. Several threads add to it. */
     private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
@@ -83,6 +89,7 @@ public final class AssignedShardBackup {
      */
     public ShardBackupResult run(SnapshotSpace.Share space) throws Exception {
         fence.requireLocked();
+        series = findBases();
         space.awaitRoom();
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Optional<TableSnapshot> snapshot =
@@ -96,6 +103,21 @@ public final class AssignedShardBackup {
         } finally {
             space.close(snapshot.get());
         }
+    }
+
+    /** The coordinator has written the member file before its first request. */
+    private Optional<SeriesBases> findBases() throws IOException {
+        if (request.series().isEmpty()) {
+            return Optional.empty();
+        }
+        BaseCache.Key key = new BaseCache.Key(
+                repository.location(),
+                new SeriesFile.Member(request.series().get(), request.backup()),
+                request.attemptId());
+        if (!earlier.isEmpty()) {
+            bases.forget(key); // Its listing is older than the pieces of those shards.
+        }
+        return Optional.of(bases.get(key, repository, context, control));
     }
 
     private ShardBackupResult write(TableSnapshot snapshot, Instant takenAt, LongConsumer listed) throws Exception {
@@ -119,8 +141,7 @@ public final class AssignedShardBackup {
     private void archive(List<ShardSnapshot> led, Instant takenAt, LongConsumer listed) throws Exception {
         List<ShardSnapshot> shards = new ArrayList<>();
         for (ShardSnapshot shard : led) {
-            Optional<WrittenShard> kept = earlier.find(
-                    shard.description(), repository, context.pieces().spoolDirectory(), control);
+            Optional<WrittenShard> kept = earlier.find(shard.description(), repository, series, control);
             kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
         }
         List<ListedShard> missing = ListedShard.list(shards, context.parallelShards());
@@ -131,8 +152,6 @@ public final class AssignedShardBackup {
         listed.accept(all);
         control.total(all, led.size());
         control.phase("table " + request.table(), all, led.size());
-        // The coordinator has written the member file before its first request.
-        Optional<SeriesBases> series = bases.get(repository, request.token(), request.series(), context.nodeId());
         new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt(), readBytes::add)
                 .writeAll(request.table(), missing, request.names(), series, new ShardBackup.Listener() {
                     @Override

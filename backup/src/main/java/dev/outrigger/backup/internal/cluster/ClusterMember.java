@@ -179,5 +179,6 @@ public final class ClusterMember implements Topology {
     public void close() {
         reconcilerThread.close();
         latestSharing.stop(CLOSE_TIMEOUT);
+        shardHandler.lastLock().bases().close();
     }
 }

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.series.SeriesBases;
+import dev.outrigger.backup.internal.series.BaseCache;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
@@ -19,10 +19,10 @@ public final class LastLock {
     /** A lock can have megabytes, and is of no use after its backup. */
     private volatile SoftReference<StoredLock> last = new SoftReference<>(null);
 
-    private final SeriesBases.Cache bases = new SeriesBases.Cache();
+    private final BaseCache bases = new BaseCache();
 
     /** Returns what else the requests of one backup would each read. */
-    SeriesBases.Cache bases() {
+    BaseCache bases() {
         return bases;
     }
 

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
@@ -14,7 +15,6 @@ import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -70,6 +70,10 @@ public final class ReusableShards {
         }
     }
 
+    boolean isEmpty() {
+        return shards.isEmpty();
+    }
+
     /** Returns what a job saves that ends before all its shards are written. */
     static String encode(ShardBackupResult written) {
         return new String(JsonWriter.object(written::writeTo), UTF_8);
@@ -81,7 +85,7 @@ public final class ReusableShards {
      * @param now describes the shard in a new snapshot. If its log is shorter, or unknown, the table may have been dropped and created again
      */
     Optional<WrittenShard> find(
-            ShardDescription now, BackupRepository repository, Path spoolDirectory, JobControl control)
+            ShardDescription now, BackupRepository repository, Optional<SeriesBases> series, JobControl control)
             throws IOException, InterruptedException {
         Optional<WrittenShard> written =
                 Optional.ofNullable(shards.get(now.id())).filter(shard -> isEarlier(shard.description(), now));
@@ -89,16 +93,17 @@ public final class ReusableShards {
                         && repository
                                 .stat(written.get().stored().name())
                                 .equals(Optional.of(written.get().stored()))
-                        && hasItsPieces(written.get().entry(), repository, spoolDirectory, control)
+                        && hasItsPieces(written.get().entry(), repository, series, control)
                 ? written
                 : Optional.empty();
     }
 
     /** The coordinator finds a missing piece only before the commit, when it costs the whole backup. */
     private static boolean hasItsPieces(
-            ManifestShard shard, BackupRepository repository, Path spoolDirectory, JobControl control)
+            ManifestShard shard, BackupRepository repository, Optional<SeriesBases> series, JobControl control)
             throws IOException, InterruptedException {
-        return shard.pieces().isEmpty() || repository.pieces().isUnchanged(shard, spoolDirectory, control);
+        return shard.pieces().isEmpty()
+                || repository.pieces().isUnchanged(shard, series.orElseThrow().readable(), control);
     }
 
     private static boolean isEarlier(ShardDescription written, ShardDescription now) {

@@ -2,9 +2,13 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.series.BaseCache;
+import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.log.Log;
+import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -18,6 +22,7 @@ public record AttemptContext(
         BackupRepository repository,
         BackupLock lock,
         BackupSnapshots snapshots,
+        BaseCache baseCache,
         BackupSize size,
         JobControl control) {
 
@@ -31,6 +36,13 @@ public record AttemptContext(
     /** Returns the series of the backup; empty if it is whole. */
     public Optional<SeriesId> series() {
         return lock.series();
+    }
+
+    /** Returns what the backup can reuse; empty if it is whole. The first call lists the series. */
+    Optional<SeriesBases> bases() throws IOException {
+        Optional<BaseCache.Key> key = series().map(series ->
+                new BaseCache.Key(repository.location(), new SeriesFile.Member(series, request.id()), id()));
+        return key.isEmpty() ? Optional.empty() : Optional.of(baseCache.get(key.get(), repository, context, control));
     }
 
     /** Returns the files that the attempt has written. */

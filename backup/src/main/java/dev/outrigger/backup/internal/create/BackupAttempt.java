@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.context.Answer;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
@@ -19,6 +20,7 @@ import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
 import dev.outrigger.backup.internal.repository.WriterIndex;
+import dev.outrigger.backup.internal.series.BaseCache;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -140,33 +142,35 @@ public final class BackupAttempt {
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
             fence.beforeReading(() -> ownLock().isPresent());
-            BackupLock lock = acquireLock(admit());
+            List<IndexEntry> index = admit();
+            BackupLock lock = acquireLock(WriterIndex.next(index));
             existing = existing(); // Committed and unlocked between the first read and the lock.
             if (existing.isEmpty()) {
-                return writeLocked(lock);
+                return writeLocked(lock, index);
             }
         }
         return outcome(existing.get());
     }
 
-    private BackupOutcome writeLocked(BackupLock lock) throws IOException, BackupConflictException {
-        try {
+    private BackupOutcome writeLocked(BackupLock lock, List<IndexEntry> index)
+            throws IOException, BackupConflictException {
+        try (BaseCache bases = new BaseCache()) {
             repository.index().add(context.writer(), lock.sequence(), request.id());
-            AttemptContext attempt =
-                    new AttemptContext(context, request, repository, lock, snapshots, new BackupSize(control), control);
-            BackupSeries series = new BackupSeries(attempt, isOfUnknownJob);
+            AttemptContext attempt = new AttemptContext(
+                    context, request, repository, lock, snapshots, bases, new BackupSize(control), control);
+            BackupSeries series = new BackupSeries(attempt, index, isOfUnknownJob);
+            FinalCheck check = new FinalCheck(attempt);
             List<ManifestTable> tables;
             do { // A second time only in a new series, which has no backup that could be damaged.
                 series.join();
                 tables = new BackupTables(writer, attempt).write();
-            } while (series.isDamaged());
+            } while (!check.passes(tables));
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
                 return new BackupOutcome(
                         request.id(), tables, snapshots.warnings(), Optional.empty(), Optional.empty());
             }
-            Optional<Instant> lockedUntil = series.requirePieces(
-                    tables, snapshots.writtenObjects().requireUnchanged(repository, context.parallelShards()));
+            Optional<Instant> lockedUntil = check.lockedUntil();
             control.throwIfStopped();
             fence.beforeCommit();
             Manifest manifest = newManifest(tables, lock.sequence(), lockedUntil);
@@ -224,19 +228,21 @@ public final class BackupAttempt {
         }
     }
 
-    /** Returns the sequence number for a new lock, unless the guard refuses. Both need the index, which may be long. */
-    private long admit() throws IOException, BackupConflictException {
+    /** Returns the index of the writer, unless the guard refuses. */
+    private List<IndexEntry> admit() throws IOException, BackupConflictException {
         if (guard.isEmpty() || repository.files().recipients().encrypt()) {
-            return repository.index().next(context.writer());
+            return repository.index().entries(context.writer());
         }
         List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
-        List<IndexEntry> index = repository.index().entries(context.writer());
-        Optional<String> refusal = guard.get().refusal(request, repository, members, index);
+        Answer<List<IndexEntry>> index = new Answer<>(() -> repository.index().entries(context.writer()));
+        Answer<Optional<LockRecord>> lock = new Answer<>(this::ownLock);
+        repository.requests().all(index, lock);
+        Optional<String> refusal = guard.get().refusal(request, repository, members, index.get(), lock.get());
         if (refusal.isPresent()) {
             abort();
             throw new BackupConflictException(refusal.get());
         }
-        return WriterIndex.next(index);
+        return index.get();
     }
 
     private BackupLock acquireLock(long sequence) throws IOException, BackupConflictException {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,12 +121,12 @@ final class BackupLock {
             lock.putCompleted(table);
             lock.recorded = lock.recorded.plus(table);
         }
-        // An earlier attempt may have died while it wrote the lock, or the manifest.
-        FileRemoval removal = repository.removal(JobControl.NONE);
-        removal.removeUnfinished(lock.names.lock());
         if (isNew) {
             lock.schedule.written(context.ticker(), 0);
         } else {
+            // An earlier attempt may have died while it wrote the lock, or the manifest.
+            FileRemoval removal = repository.removal(JobControl.NONE);
+            removal.removeUnfinished(lock.names.lock());
             removal.removeUnfinished(lock.names.manifest());
         }
         if (!held.bootId().equals(fresh.bootId())) {
@@ -204,7 +205,7 @@ final class BackupLock {
         if (found.isPresent()
                 && found.get().shards().isEmpty()
                 && found.get().suffix().isEmpty()
-                && isTaken(entry(table, shards, ""))) {
+                && anyExists(entry(table, shards, ""))) {
             // The names of its archives could not be checked earlier.
             LockedTable unusable = found.get();
             found = reserved.take(table, shards, metadataFirst);
@@ -238,11 +239,12 @@ final class BackupLock {
         });
         // An earlier attempt may only be paused, so its names are never used again.
         boolean isFirst = isNew && lockRecord.tables().isEmpty();
+        // To check a plain name takes a request, and an unchanged shard of a series needs only three.
+        Set<LockedTable> free = isFirst && !names.pieces() ? free(plain) : Set.of();
         Set<TableName> seen = new HashSet<>();
         List<LockedTable> entries = new ArrayList<>();
         for (LockedTable entry : plain) {
-            control.throwIfStopped();
-            entries.add(isFirst && seen.add(entry.name()) && !isTaken(entry) ? entry : withNewSuffix(entry));
+            entries.add(seen.add(entry.name()) && free.contains(entry) ? entry : withNewSuffix(entry));
         }
         try {
             write(entries);
@@ -266,11 +268,25 @@ final class BackupLock {
     }
 
     /**
-     * Tells whether names without a suffix may be used: by somebody else's files, or by another backup whose files can have the
+     * Returns the entries whose names are used neither by somebody else's files, nor by another backup whose files can have the
      * same names. The lock of this backup exists already. So if two such backups begin at once, at least one of them notices the other.
      */
-    private boolean isTaken(LockedTable plain) throws IOException {
-        return anyExists(plain) || repository.manifests().mayBelongToOther(names.metadata(plain.name()), names.id());
+    private Set<LockedTable> free(List<LockedTable> plain) throws IOException {
+        Set<TableName> taken = ConcurrentHashMap.newKeySet();
+        List<Map.Entry<TableName, ObjectName>> files = plain.stream()
+                .distinct()
+                .flatMap(entry -> files(entry).stream().map(file -> Map.entry(entry.name(), file)))
+                .toList();
+        repository.requests().forEach(files, (Map.Entry<TableName, ObjectName> file) -> {
+            control.throwIfStopped();
+            ObjectName name = file.getValue();
+            if (repository.stat(name).isPresent()
+                    || (name.equals(names.metadata(file.getKey()))
+                            && repository.manifests().mayBelongToOther(name, names.id()))) {
+                taken.add(file.getKey());
+            }
+        });
+        return plain.stream().filter(entry -> !taken.contains(entry.name())).collect(Collectors.toSet());
     }
 
     private boolean hasForeignFiles(LockedTable unused) throws IOException {
@@ -278,7 +294,7 @@ final class BackupLock {
     }
 
     private boolean anyExists(LockedTable entry) throws IOException {
-        return repository.stat(files(entry), context.parallelShards()).stream().anyMatch(Optional::isPresent);
+        return repository.stat(files(entry)).stream().anyMatch(Optional::isPresent);
     }
 
     private List<ObjectName> files(LockedTable entry) {

@@ -10,7 +10,6 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.SeriesId;
-import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.log.Log;
@@ -46,7 +45,6 @@ public final class BackupSnapshots implements AutoCloseable {
     private final LockSchedule lockSchedule = new LockSchedule();
     private final ReservedNames reservedNames = new ReservedNames();
     private final Set<String> warnings = new LinkedHashSet<>();
-    private final SeriesBases.Cache bases = new SeriesBases.Cache();
 
     private final LongAdder readBytes = new LongAdder();
 
@@ -102,10 +100,6 @@ public final class BackupSnapshots implements AutoCloseable {
 
     ReservedNames reservedNames() {
         return reservedNames;
-    }
-
-    SeriesBases.Cache bases() {
-        return bases;
     }
 
     Optional<SeriesId> series() {

@@ -65,15 +65,20 @@ public final class ClearTextGuard {
      *
      * @param members the answers of the other members
      * @param index of the writer
+     * @param lock that an earlier attempt has left
      * @throws IOException if the store fails, so that nothing is known
      */
     Optional<String> refusal(
-            BackupRequest request, BackupRepository repository, List<MemberEncryption> members, List<IndexEntry> index)
+            BackupRequest request,
+            BackupRepository repository,
+            List<MemberEncryption> members,
+            List<IndexEntry> index,
+            Optional<LockRecord> lock)
             throws IOException {
         if (refusalOfAll.isPresent()) {
             return refusalOfAll;
         }
-        return cause(request, repository, members, index)
+        return cause(request, repository, members, index, lock)
                 .map(cause ->
                         "The backup is refused, because this node has no public keys (recipients) to encrypt it, although "
                                 + cause + ". Start this node with its backup-recipients-file"
@@ -82,14 +87,17 @@ public final class ClearTextGuard {
     }
 
     private Optional<String> cause(
-            BackupRequest request, BackupRepository repository, List<MemberEncryption> members, List<IndexEntry> index)
+            BackupRequest request,
+            BackupRepository repository,
+            List<MemberEncryption> members,
+            List<IndexEntry> index,
+            Optional<LockRecord> lock)
             throws IOException {
         for (MemberEncryption other : members) {
             if (other.hasRecipients()) {
                 return Optional.of("member " + other.member().value() + " has some");
             }
         }
-        Optional<LockRecord> lock = repository.locks().heldBy(request.id(), request.token());
         if (lock.isPresent() && lock.get().recipients().encrypt()) {
             return Optional.of("this backup was begun with encryption");
         }

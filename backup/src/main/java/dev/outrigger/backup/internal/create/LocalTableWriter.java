@@ -38,6 +38,7 @@ public final class LocalTableWriter implements TableWriter {
 
     @Override
     public void begin(List<TableName> missing, AttemptContext attempt) throws IOException {
+        attempt.bases(); // The listing can take a minute, and a snapshot may keep its engine paused.
         attempt.snapshots().openTogether(missing, attempt.context());
         attempt.snapshots().listed().forEach(attempt.size()::add);
     }
@@ -85,13 +86,7 @@ public final class LocalTableWriter implements TableWriter {
                         table,
                         missing,
                         names,
-                        attempt.snapshots()
-                                .bases()
-                                .get(
-                                        attempt.repository(),
-                                        attempt.request().token(),
-                                        attempt.series(),
-                                        attempt.context().nodeId()),
+                        attempt.bases(),
                         (shard, entry, stored) -> written.put(shard.id(), entry));
         return backup.finish(
                 metadata,

@@ -8,12 +8,12 @@ import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.pieces.Piece;
+import dev.outrigger.backup.internal.pieces.PieceListing;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,12 +86,12 @@ final class ResumedTableVerifier {
             return true;
         }
         PieceStore pieces = attempt.repository().pieces();
-        Path spoolDirectory = attempt.context().pieces().spoolDirectory();
+        PieceListing readable = attempt.bases().orElseThrow().readable();
         Predicate<Piece> isOwn =
                 piece -> piece.name().writer().equals(attempt.request().id());
         List<Callable<Boolean>> checks = new ArrayList<>();
         for (ManifestShard shard : table.shards()) {
-            checks.add(() -> pieces.isUnchanged(shard, spoolDirectory, control)
+            checks.add(() -> pieces.isUnchanged(shard, readable, control)
                     && pieces.findDamage(shard, isOwn, transferControl).isEmpty());
         }
         return !new ShardThreads("verify", attempt.context().parallelShards())

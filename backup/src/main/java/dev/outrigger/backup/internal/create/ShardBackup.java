@@ -171,6 +171,7 @@ public final class ShardBackup {
             try {
                 summary = run.write(
                         base,
+                        bases.readable(),
                         ShardArchiveWriter.tarBytes(target.shard().files()),
                         sink -> writer.write(
                                 sink, target.header(), target.shard().files(), skipping));

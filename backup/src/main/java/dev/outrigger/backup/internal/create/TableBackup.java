@@ -64,7 +64,7 @@ public final class TableBackup {
 
     /** Returns what is at the location under some names, in the same order; empty where nothing is. */
     public List<Optional<StoredObject>> find(List<ObjectName> files) throws IOException {
-        return attempt.repository().stat(files, attempt.context().parallelShards());
+        return attempt.repository().stat(files);
     }
 
     /**

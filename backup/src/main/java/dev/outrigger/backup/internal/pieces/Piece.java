@@ -79,9 +79,11 @@ public record Piece(PieceName name, long bytes, Sha256 sha256, long rawBytes, Sh
 
     /** Tells whether an object is still what was written, and can be read now. */
     boolean isUnchanged(ObjectStatus found) {
-        return !found.archived()
-                && found.object().bytes() == bytes
-                && versionOf(found.object()).equals(version);
+        return !found.archived() && isSame(found.object());
+    }
+
+    boolean isSame(StoredObject found) {
+        return found.bytes() == bytes && versionOf(found).equals(version);
     }
 
     /** Tells why what is at the location cannot be this piece, without reading it; empty if it has the right length. */

@@ -22,7 +22,6 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -122,23 +121,32 @@ public final class PieceStore {
         return store.modifiedAt(name.file());
     }
 
-    /** Tells whether the list of a shard is intact, and each of its pieces is still the object that was written, and can be read now. */
-    public boolean isUnchanged(ManifestShard shard, Path spoolDirectory, JobControl control)
-            throws IOException, InterruptedException {
-        try (ListedPieces listed = listed(spoolDirectory, control)) {
-            Check check = piece -> {
-                control.throwIfStopped();
-                return listed.confirm(piece)
-                                || status(piece).filter(piece::isUnchanged).isPresent()
-                        ? Optional.empty()
-                        : Optional.of(piece.differs());
-            };
-            return findDamage(shard, check).isEmpty();
-        }
+    /** Fills a listing with the pieces of a series. */
+    public void listAll(SeriesId series, PieceListing listing, JobControl control) throws IOException {
+        listing.fill(visitor -> store.forEach(PieceName.prefix(series), visitor), control);
     }
 
-    ListedPieces listed(Path spoolDirectory, JobControl control) {
-        return new ListedPieces(store, spoolDirectory, control);
+    /** Fills a listing with pieces of a series that are certainly not archived. See {@link ObjectStore#forEachReadable}. */
+    public void listReadable(SeriesId series, PieceListing listing, JobControl control) throws IOException {
+        listing.fill(visitor -> store.forEachReadable(PieceName.prefix(series), visitor), control);
+    }
+
+    /** Tells whether the list of a shard is intact, and each of its pieces is still the object that was written, and can be read now. */
+    public boolean isUnchanged(ManifestShard shard, PieceListing readable, JobControl control)
+            throws IOException, InterruptedException {
+        ListedPieces listed = listed(readable);
+        Check check = piece -> {
+            control.throwIfStopped();
+            return listed.confirm(piece)
+                            || status(piece).filter(piece::isUnchanged).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(piece.differs());
+        };
+        return findDamage(shard, check).isEmpty();
+    }
+
+    ListedPieces listed(PieceListing readable) {
+        return new ListedPieces(store, readable);
     }
 
     Optional<ObjectStatus> status(Piece piece) throws IOException {

@@ -93,14 +93,15 @@ public final class PieceWriter implements Closeable {
      * Writes the pieces. Their memory and that of the base is free afterwards.
      *
      * @param earlier the base, if the shard has one
+     * @param readable the pieces of the series that need no request
      * @param tarBytes the estimated length of the tar
      * @return the lengths of the tar, with length and hash of the list
      */
-    public ArchiveSummary write(Optional<ManifestShard> earlier, long tarBytes, Tar tar)
+    public ArchiveSummary write(Optional<ManifestShard> earlier, PieceListing readable, long tarBytes, Tar tar)
             throws IOException, InterruptedException {
         Path spoolDirectory = context.pieces().spoolDirectory();
-        try (BaseList base = new BaseList(spoolDirectory, workers.reuseLimit());
-                ListedPieces listed = store.listed(spoolDirectory, control)) {
+        ListedPieces listed = store.listed(readable);
+        try (BaseList base = new BaseList(spoolDirectory, workers.reuseLimit())) {
             if (earlier.isPresent()) {
                 load(base, earlier.get());
             }

@@ -256,13 +256,13 @@ public final class BackupRepository implements AutoCloseable {
     }
 
     /** Returns length and version of many files that may be archived. */
-    public List<Optional<StoredObject>> stat(List<ObjectName> names, int parallelShards) throws IOException {
-        return lookUp(names, store::stat, parallelShards);
+    public List<Optional<StoredObject>> stat(List<ObjectName> names) throws IOException {
+        return requests().map(names, store::stat);
     }
 
     /** Returns length and version of many files, and tells until when the store protects each file. */
-    public List<Optional<Protection>> protection(List<ObjectName> names, int parallelShards) throws IOException {
-        return lookUp(names, store::protection, parallelShards);
+    public List<Optional<Protection>> protection(List<ObjectName> names) throws IOException {
+        return requests().map(names, store::protection);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;
@@ -67,8 +68,10 @@ public final class FileRemoval {
      */
     public void release(LockRecord lock, Manifest decided) throws IOException {
         BackupNames names = new BackupNames(decided.id());
-        removeUnfinished(names.lock());
-        removeUnfinished(names.manifest());
+        ParallelRequests.of(store)
+                .forEach(
+                        List.of(names.lock(), names.manifest()),
+                        (ObjectName name) -> store.removeUnfinished(name.value(), false));
         removeOwn(unused(lock, decided));
         store.delete(names.lock());
     }

@@ -80,6 +80,11 @@ public abstract class ReadingStore implements ObjectStore {
     }
 
     @Override
+    public boolean listsAllNames() {
+        return store.listsAllNames();
+    }
+
+    @Override
     public List<Location> children(int limit) throws IOException {
         return store.children(limit);
     }

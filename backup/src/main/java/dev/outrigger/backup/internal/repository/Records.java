@@ -40,13 +40,19 @@ public final class Records {
 
     /** Lists the records of one kind that belong to some backups. */
     public <T extends BackupRecordName> List<T> list(Class<T> kind, Set<BackupId> ids) throws IOException {
-        List<T> found = new ArrayList<>();
-        store.forEach(
-                ids.stream().map(BackupNames::recordPrefix).toList(),
-                object -> parse(object, kind)
-                        .filter(name -> ids.contains(name.id()))
-                        .ifPresent(found::add));
-        return found;
+        return filesOf(ids).stream()
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .filter(name -> ids.contains(name.id()))
+                .toList();
+    }
+
+    /** Lists the manifests, locks and records of some backups. Files of backups whose ids begin alike may be among them. */
+    public List<RepositoryFile> filesOf(Set<BackupId> ids) throws IOException {
+        return new PrefixListing(store)
+                .list(ids.stream().map(BackupNames::recordPrefix).toList()).stream()
+                        .flatMap(object -> RepositoryFile.parse(object.name()).stream())
+                        .toList();
     }
 
     private static <T> Optional<T> parse(StoredObject object, Class<T> kind) {

@@ -185,6 +185,11 @@ final class RetryingStore implements ObjectStore {
     }
 
     @Override
+    public boolean listsAllNames() {
+        return store.listsAllNames();
+    }
+
+    @Override
     public List<Location> children(int limit) throws IOException {
         return requests.ask("list children", again -> store.children(limit));
     }

@@ -45,7 +45,10 @@ public final class StoredLocks {
 
     /** Returns the lock of a backup if the writer with a token holds it. */
     public Optional<LockRecord> heldBy(BackupId id, String token) throws IOException {
-        return read(id).flatMap(StoredLock::lock).filter(lock -> lock.token().equals(token));
+        BackupNames names = new BackupNames(id);
+        return store.read(names.lock(), LockCodec.MAX_BYTES + 1)
+                .flatMap(document -> decode(document, names))
+                .filter(lock -> lock.token().equals(token));
     }
 
     /** Reads the lock of a backup. A lock that exists also counts as malformed if the store refuses to return it. */

@@ -142,6 +142,11 @@ final class WatchedStore implements ObjectStore {
     }
 
     @Override
+    public boolean listsAllNames() {
+        return store.listsAllNames();
+    }
+
+    @Override
     public List<Location> children(int limit) throws IOException {
         return ask(() -> store.children(limit));
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.series;
 
+import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -28,6 +29,9 @@ import java.util.concurrent.Callable;
 /** One series at a location. Safe for use by many threads. */
 public final class Series {
 
+    /** Each can have megabytes. */
+    private static final int MAX_OPEN_MANIFESTS = 4;
+
     private final BackupRepository repository;
     private final PieceStore pieces;
     private final SeriesId id;
@@ -49,11 +53,6 @@ public final class Series {
 
     Set<SeriesFile.Member> members() throws IOException {
         return pieces.members(List.of(id));
-    }
-
-    /** Visits the backups of the series that exist and can be read. */
-    public void forEachBackup(StoredManifests manifests, Visitor visitor) throws IOException {
-        visit(members().stream().map(SeriesFile.Member::id).toList(), manifests, visitor);
     }
 
     /**
@@ -92,18 +91,21 @@ public final class Series {
 
     private void visit(Collection<BackupId> ids, StoredManifests manifests, Visitor visitor) throws IOException {
         for (BackupId member : ids) {
-            Optional<Manifest> backup;
-            try {
-                backup = manifests
-                        .readOrMalformed(member)
-                        .filter(found ->
-                                found.status().isBackup() && found.series().equals(Optional.of(id)));
-            } catch (BadManifestException e) {
-                continue; // The list of backups shows it as corrupt.
-            }
+            Optional<Manifest> backup = backup(manifests, member);
             if (backup.isPresent()) {
                 visitor.visit(backup.get());
             }
+        }
+    }
+
+    /** Returns the manifest of a member, if it is a backup of this series and can be read. */
+    Optional<Manifest> backup(StoredManifests manifests, BackupId member) throws IOException {
+        try {
+            return manifests
+                    .readOrMalformed(member)
+                    .filter(found -> found.status().isBackup() && found.series().equals(Optional.of(id)));
+        } catch (BadManifestException e) {
+            return Optional.empty(); // The list of backups shows it as corrupt.
         }
     }
 
@@ -112,11 +114,17 @@ public final class Series {
      * younger than a member file. The backups count too, because the period of a bucket can become shorter while one is written.
      */
     public Optional<Instant> lockedUntil() throws IOException {
-        List<Optional<Instant>> dates = new ArrayList<>();
-        for (SeriesFile.Member member : members()) {
-            dates.add(pieces.find(member).flatMap(ObjectStore.Protection::lockedUntil));
-        }
-        forEachBackup(repository.manifests(), backup -> dates.add(backup.lockedUntil()));
+        Set<SeriesFile.Member> members = members();
+        ParallelRequests requests = repository.requests();
+        List<Optional<Instant>> dates = new ArrayList<>(requests.map(
+                members,
+                (SeriesFile.Member member) -> pieces.find(member).flatMap(ObjectStore.Protection::lockedUntil)));
+        requests.atMost(MAX_OPEN_MANIFESTS)
+                .map(
+                        members,
+                        (SeriesFile.Member member) ->
+                                backup(repository.manifests(), member.id()).map(Manifest::lockedUntil))
+                .forEach(backup -> backup.ifPresent(dates::add));
         return dates.contains(Optional.empty())
                 ? Optional.empty()
                 : dates.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());

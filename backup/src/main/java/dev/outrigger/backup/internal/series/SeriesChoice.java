@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.series;
 
+import dev.outrigger.backup.internal.context.Answer;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;
@@ -21,6 +23,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +52,17 @@ public final class SeriesChoice {
     private Optional<SeriesId> withLostFile = Optional.empty();
 
     /**
+     * @param decided the members whose manifest or tombstone was listed
+     * @param lockedUntil until when the store protects the lock of this backup
+     */
+    private record State(
+            SeriesId series,
+            Set<SeriesFile.Member> members,
+            Set<BackupId> decided,
+            boolean isDamaged,
+            Optional<Instant> lockedUntil) {}
+
+    /**
      * @param warnings receives what keeps a backup from sharing pieces, if an operator can act on it
      * @param isOfUnknownJob tells whether a lock of this writer belongs to a job that it does not have
      */
@@ -72,14 +86,16 @@ public final class SeriesChoice {
      *
      * @param length how many members a series may have
      * @param earlier the series of an earlier attempt with the same recipients
+     * @param index of the writer
      */
-    public SeriesId choose(RuleName rule, int length, Optional<SeriesId> earlier) throws IOException {
+    public SeriesId choose(RuleName rule, int length, Optional<SeriesId> earlier, List<IndexEntry> index)
+            throws IOException {
         if (earlier.isPresent()) {
-            return continueUnless(earlier.get(), whyUnsafe(earlier.get()));
+            return continueUnless(earlier.get(), whyUnsafe(look(earlier.get(), () -> {})));
         }
         Optional<Manifest> newest;
         try {
-            newest = newest(rule);
+            newest = newest(rule, index);
         } catch (BadManifestException e) {
             return begin("an earlier manifest lacks the current signature, or is unreadable");
         }
@@ -87,8 +103,34 @@ public final class SeriesChoice {
         if (series.isEmpty()) {
             return begin("there is no incremental backup of retention rule " + rule + " to continue");
         }
-        Optional<String> reason = whyEnded(series.get(), newest.orElseThrow(), length);
-        return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(series.get()));
+        SeriesFile.Member last =
+                new SeriesFile.Member(series.get(), newest.orElseThrow().id());
+        Answer<Optional<ObjectStore.Protection>> member =
+                new Answer<>(() -> repository.pieces().find(last));
+        State state = look(series.get(), member);
+        Optional<String> reason = whyEnded(state, newest.orElseThrow(), member.get(), length);
+        return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(state));
+    }
+
+    /** Asks the store about a series, with requests whose number does not depend on its length. */
+    private State look(SeriesId series, ParallelRequests.Step meanwhile) throws IOException {
+        Answer<Set<SeriesFile.Member>> members = new Answer<>(() -> new Series(repository, series).members());
+        Answer<Boolean> hasMark = new Answer<>(() -> repository.hasEnded(series));
+        Answer<Optional<Instant>> lockedUntil =
+                new Answer<>(() -> repository.lockedUntil(new RepositoryFile.LockName(id)));
+        repository.requests().all(members, meanwhile, hasMark, lockedUntil);
+        Set<BackupId> ids = members.get().stream().map(SeriesFile.Member::id).collect(Collectors.toSet());
+        Set<BackupId> decided = new HashSet<>();
+        boolean isDamaged = hasMark.get();
+        for (RepositoryFile file : repository.records().filesOf(ids)) {
+            if (file instanceof RepositoryFile.ManifestName manifest) {
+                decided.add(manifest.id());
+            } else if (file instanceof VerificationName result && ids.contains(result.id())) {
+                // The store may have taken the result of a verification, and refused or lost the mark.
+                isDamaged |= result.outcome() == VerificationName.Outcome.DAMAGED;
+            }
+        }
+        return new State(series, members.get(), decided, isDamaged, lockedUntil.get());
     }
 
     /** Returns the series that was not continued since it lacks a member file. Its pieces may be gone too. */
@@ -110,8 +152,8 @@ public final class SeriesChoice {
         return series;
     }
 
-    private Optional<Manifest> newest(RuleName rule) throws IOException, BadManifestException {
-        List<IndexEntry> entries = repository.index().entries(context.writer());
+    private Optional<Manifest> newest(RuleName rule, List<IndexEntry> entries)
+            throws IOException, BadManifestException {
         for (int i = entries.size() - 1; i >= Math.max(0, entries.size() - MAX_SEARCHED); i--) {
             long sequence = entries.get(i).sequence();
             Optional<Manifest> backup = repository
@@ -131,8 +173,10 @@ public final class SeriesChoice {
     }
 
     /** Tells why a series takes no further member. */
-    private Optional<String> whyEnded(SeriesId series, Manifest newest, int length) throws IOException {
-        Set<SeriesFile.Member> members = new Series(repository, series).members();
+    private Optional<String> whyEnded(State state, Manifest newest, Optional<ObjectStore.Protection> member, int length)
+            throws IOException {
+        SeriesId series = state.series();
+        Set<SeriesFile.Member> members = state.members();
         if (!members.contains(new SeriesFile.Member(series, newest.id()))) {
             withLostFile = Optional.of(series);
         }
@@ -150,7 +194,6 @@ public final class SeriesChoice {
         if (members.contains(new SeriesFile.Member(series, id))) {
             return Optional.of("has had a backup with this id");
         }
-        Optional<ObjectStore.Protection> member = repository.pieces().find(new SeriesFile.Member(series, newest.id()));
         if (member.isEmpty()) {
             return Optional.of("has lost a membership file");
         }
@@ -159,7 +202,7 @@ public final class SeriesChoice {
             warnings.accept(warning(expiry.get()));
             return Optional.of("expires by a lifecycle rule");
         }
-        return whyPinned(members);
+        return whyPinned(state);
     }
 
     private static String warning(Expiry expiry) {
@@ -177,9 +220,11 @@ public final class SeriesChoice {
     }
 
     /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */
-    private Optional<String> whyPinned(Set<SeriesFile.Member> members) throws IOException {
-        for (SeriesFile.Member member : members) {
-            if (repository.stat(new BackupNames(member.id()).manifest()).isEmpty() && mayNeverEnd(member)) {
+    private Optional<String> whyPinned(State state) throws IOException {
+        for (SeriesFile.Member member : state.members()) {
+            if (!state.decided().contains(member.id())
+                    && repository.stat(new BackupNames(member.id()).manifest()).isEmpty()
+                    && mayNeverEnd(member)) {
                 String name = member.id().clientId();
                 // A copy of this node may be writing it, so only an operator may abort it.
                 warnings.accept(
@@ -210,29 +255,20 @@ public final class SeriesChoice {
                         .isPresent();
     }
 
-    /** The store may have taken the result of a verification, and refused or lost the mark. */
-    private boolean hasDamagedMember(SeriesId series) throws IOException {
-        Set<BackupId> ids = new Series(repository, series)
-                .members().stream().map(SeriesFile.Member::id).collect(Collectors.toSet());
-        return repository.verifications().of(ids).values().stream()
-                .flatMap(List::stream)
-                .anyMatch(result -> result.outcome() == VerificationName.Outcome.DAMAGED);
-    }
-
     /** Tells why a backup must not rest on the pieces of a series. */
-    private Optional<String> whyUnsafe(SeriesId series) throws IOException {
-        if (repository.hasEnded(series) || hasDamagedMember(series)) {
+    private Optional<String> whyUnsafe(State state) throws IOException {
+        if (state.isDamaged()) {
             return Optional.of("has a damaged backup");
         }
         // The lock file tells the time and the period of the bucket. The clock of this node does not matter.
         RepositoryFile lock = new RepositoryFile.LockName(id);
-        Optional<Instant> end = repository.lockedUntil(lock);
+        Optional<Instant> end = state.lockedUntil();
         Optional<Instant> now = end.isPresent() ? repository.modifiedAt(lock) : Optional.empty();
         if (end.isEmpty() || now.isEmpty()) {
             return Optional.empty();
         }
         Instant needed = now.get().plus(Duration.between(now.get(), end.get()).dividedBy(2));
-        return new Series(repository, series)
+        return new Series(repository, state.series())
                         .lockedUntil()
                         .filter(until -> !until.isBefore(needed))
                         .isPresent()

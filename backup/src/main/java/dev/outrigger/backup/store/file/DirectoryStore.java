@@ -298,6 +298,11 @@ public final class DirectoryStore implements ReportingStore {
     }
 
     @Override
+    public boolean listsAllNames() {
+        return true;
+    }
+
+    @Override
     public List<Location> children(int limit) throws IOException {
         List<Location> children = new ArrayList<>();
         return call(Access.READ, () -> {

@@ -46,12 +46,25 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
         return new PieceStore(location, ManifestSigner.NONE);
     }
 
+    PieceListing readable() throws IOException {
+        PieceListing listing = new PieceListing(context.pieces().spoolDirectory());
+        store().listReadable(SERIES, listing, JobControl.NONE);
+        return listing;
+    }
+
+    boolean isUnchanged(ManifestShard shard) throws Exception {
+        try (PieceListing readable = readable()) {
+            return store().isUnchanged(shard, readable, JobControl.NONE);
+        }
+    }
+
     ManifestShard write(String backup, Optional<ManifestShard> base, JobControl control) throws Exception {
         SeriesFile.Member member = new SeriesFile.Member(SERIES, new BackupId(backup));
         long tarBytes = (long) pieces * PIECE_BYTES;
         try (PieceWorkers workers = new PieceWorkers(context, location.sendLimits());
+                PieceListing readable = readable();
                 PieceWriter writer = new PieceWriter(context, store(), workers, member, Recipients.NONE, control)) {
-            ArchiveSummary summary = writer.write(base, tarBytes, tar -> {
+            ArchiveSummary summary = writer.write(base, readable, tarBytes, tar -> {
                 SplittableRandom random = new SplittableRandom(1);
                 byte[] data = new byte[PIECE_BYTES];
                 for (int i = 0; i < pieces; i++) {

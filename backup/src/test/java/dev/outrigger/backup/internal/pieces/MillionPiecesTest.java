@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.FileLocation;
@@ -63,7 +64,14 @@ class MillionPiecesTest {
                             last = new StoredObject(
                                     (ObjectName) arguments[0], ((ChunkedBytes) arguments[1]).length(), "v1");
                         case "forEachReadable" -> {
-                            listFrom(0, (String) arguments[0], (ObjectStore.Visitor) arguments[1]);
+                            if (last != null) {
+                                listFrom(
+                                        0,
+                                        PieceName.parse(last.name())
+                                                .orElseThrow()
+                                                .runPrefix(),
+                                        (ObjectStore.Visitor) arguments[1]);
+                            }
                             yield null;
                         }
                         case "status" -> throw new AssertionError("a request for " + arguments[0]);

@@ -128,13 +128,13 @@ class PieceWriterTest {
         ManifestShard second = shard.write("b2", Optional.of(base), JobControl.NONE);
         Path spool = shard.context().pieces().spoolDirectory();
 
-        assertThat(shard.store().isUnchanged(second, spool, JobControl.NONE)).isTrue();
+        assertThat(shard.isUnchanged(second)).isTrue();
         assertThat(asked)
                 .containsExactlyInAnyOrderElementsOf(
                         changed.stream().map(piece -> "pieces/" + piece.name()).toList());
         assertThat(second.pieces().orElseThrow().addedBytes())
                 .isEqualTo(changed.stream().mapToLong(StoredObject::bytes).sum());
-        assertThat(shard.store().isUnchanged(base, spool, JobControl.NONE)).isFalse();
+        assertThat(shard.isUnchanged(base)).isFalse();
     }
 
     private ManifestShard writeFirst() throws Exception {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.create.BackupAttempt;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.BackupOutcome;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
@@ -15,6 +17,7 @@ import dev.outrigger.backup.internal.deletion.GcResult;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.RunId;
@@ -28,6 +31,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoredObject;
@@ -57,6 +61,73 @@ class SeriesTest {
         location = new TestLocation(directory);
         location.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
         location.tables.put("users", Map.of("0/data", CONTENT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupWhoseReusedPiecesAreLostAfterItsListingCompletesInANewSeries(boolean areReplaced) throws Exception {
+        location.backup("b1");
+        List<StoredObject> reused = pieces();
+        Step loss = () -> {
+            for (StoredObject piece : reused) {
+                location.store.pieces().delete(piece.name());
+                if (areReplaced) {
+                    location.store.pieces().replace(piece.name(), new byte[(int) piece.bytes()]);
+                }
+            }
+        };
+
+        location.attempt(before(Operation.READ, "shard-0-users-b1.pieces", loss), "node-1", "b2", "users")
+                .run();
+
+        assertThat(manifest("b2").series()).isNotEqualTo(manifest("b1").series());
+        assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
+    @Test
+    void piecesThatAreCopiedOntoThemselvesDuringABackupAreNoDamage() throws Exception {
+        location.backup("b1");
+        MemoryStore store = location.store.pieces();
+        Step copy = () -> {
+            for (StoredObject piece : pieces()) {
+                store.replace(piece.name(), store.read(piece.name(), 1 << 20).orElseThrow());
+            }
+        };
+
+        location.attempt(before(Operation.COMMIT, "shard-0-users-b2.pieces", copy), "node-1", "b2")
+                .run();
+
+        assertThat(manifest("b2").series()).isEqualTo(manifest("b1").series());
+    }
+
+    @Test
+    void aListThatIsChangedBeforeTheCommitFailsTheBackup() {
+        Step rot = () -> {
+            ObjectName list = PlainNames.find(location.store, "shard-0-users-b1.pieces");
+            location.store.changeUnnoticed(list, new byte[location.content(list.value()).length]);
+        };
+        MemoryStore store = before(Operation.STAT, "users-b1-metadata.json", rot);
+
+        assertThatThrownBy(() -> location.attempt(store, "node-1", "b1").run())
+                .hasMessageContaining(".pieces was removed from or changed at the location");
+    }
+
+    @Test
+    void aTableThatTheLastBackupsLackHasItsBaseInAnOlderOne() throws Exception {
+        location.backup("b1");
+        location.attempt(location.store, "node-1", "b2", "empty").run();
+        MemoryStore full = failingAt(
+                Operation.CREATE,
+                "shard-0-users",
+                new StoreFullException("full", Location.parse("s3://bucket/full"), null));
+        BackupAttempt partial = location.attempt(full, "node-1", "b3");
+        partial.stampWith(new Stamp("a", 1, 2, true, Stamp.Doubt.NONE, false));
+        assertThat(partial.run().status()).isEqualTo("partial");
+
+        location.attempt(location.store, "node-1", "b4", "users").run();
+
+        assertThat(manifest("b4").runs())
+                .containsAnyElementsOf(manifest("b1").runs().toList());
     }
 
     @Test
@@ -351,7 +422,7 @@ class SeriesTest {
         store.setHook(new MemoryStore.Hook() {
             @Override
             public void before(Operation operation, String name) {
-                if (operation == when && name.equals(file) && !done.getAndSet(true)) {
+                if (operation == when && PlainNames.of(name).equals(file) && !done.getAndSet(true)) {
                     assertThatCode(step::run).doesNotThrowAnyException();
                 }
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
@@ -280,7 +281,7 @@ class SinglePiecesTest {
         assertThat(listsReadBy(ListReading.ALWAYS)).isEmpty();
 
         markDeleted("b1");
-        location.crashAfter("COMMIT " + listOf("b3"), "node-1", "b3", "users");
+        location.crashAfter("COMMIT shard-0-users-b3.pieces", "node-1", "b3", "users");
         assertThat(listsReadBy(ListReading.ALWAYS)).isEmpty();
     }
 
@@ -418,8 +419,9 @@ class SinglePiecesTest {
         return store;
     }
 
-    private static String listOf(String id) {
-        return "shard-0-users-" + id + ".pieces";
+    private String listOf(String id) throws IOException {
+        return PlainNames.find(location.store, "shard-0-users-" + id + ".pieces")
+                .value();
     }
 
     private String textOf(String id) throws IOException {

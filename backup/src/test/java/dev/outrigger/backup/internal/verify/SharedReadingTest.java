@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.RecordingThrottle;
 import dev.outrigger.backup.TestKey;
@@ -385,8 +386,9 @@ class SharedReadingTest {
         return bytes;
     }
 
-    private static String list(String id) {
-        return "shard-0-users-" + id + ".pieces";
+    private String list(String id) throws IOException {
+        return PlainNames.find(location.store, "shard-0-users-" + id + ".pieces")
+                .value();
     }
 
     private Set<Piece> piecesOf(String id) throws Exception {

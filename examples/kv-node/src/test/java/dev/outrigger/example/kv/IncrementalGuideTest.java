@@ -16,6 +16,7 @@ import dev.outrigger.testing.PageExample;
 import dev.outrigger.testing.Programs;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -117,7 +118,7 @@ class IncrementalGuideTest {
         } finally {
             sidecar.close(Duration.ZERO);
         }
-        assertThat(backups.resolve("shard-0-users-monday.pieces")).doesNotExist();
+        assertThat(backups).isDirectoryNotContaining("glob:**/shard-0-users-monday*");
         assertThat(pieces()).anyMatch(name -> name.contains("~monday~")).anyMatch(name -> name.contains("~tuesday~"));
     }
 
@@ -127,9 +128,11 @@ class IncrementalGuideTest {
     }
 
     private List<String> pieces() throws IOException {
-        return Files.readAllLines(backups.resolve("shard-0-users-tuesday.pieces")).stream()
-                .map(line -> line.substring(0, line.indexOf(' ')))
-                .toList();
+        try (DirectoryStream<Path> lists = Files.newDirectoryStream(backups, "shard-0-users-tuesday~*.pieces")) {
+            return Files.readAllLines(lists.iterator().next()).stream()
+                    .map(line -> line.substring(0, line.indexOf(' ')))
+                    .toList();
+        }
     }
 
     private void assertRecovered() {

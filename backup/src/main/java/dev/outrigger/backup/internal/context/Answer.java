@@ -1,0 +1,27 @@
+package dev.outrigger.backup.internal.context;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** A step of {@link ParallelRequests#all} that has a result. */
+public final class Answer<T> implements ParallelRequests.Step {
+
+    private final StoreWatch.Call<T, IOException> request;
+    private volatile @Nullable T value;
+
+    public Answer(StoreWatch.Call<T, IOException> request) {
+        this.request = request;
+    }
+
+    @Override
+    public void run() throws IOException {
+        value = request.run();
+    }
+
+    /** Returns the result, after the step has run. */
+    public T get() {
+        return requireNonNull(value);
+    }
+}

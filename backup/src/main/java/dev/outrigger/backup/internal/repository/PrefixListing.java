@@ -1,0 +1,100 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.ParallelRequests;
+import dev.outrigger.backup.store.NamePrefixes;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Lists the objects of many prefixes that have few objects each, such as the records of all backups of a series.
+ *
+ * <p>The ids of backups mostly begin alike, so one listing of their common beginning finds them all. If that listing has too many other
+ * names, it is given up for one listing of each prefix. No listing jumps ahead, since that would hide a store whose pages are in a wrong
+ * order. Safe for use by many threads.
+ */
+final class PrefixListing {
+
+    /** Otherwise ids of two months would have all tombstones of the year under their common beginning. */
+    private static final int MAX_GROUPS = 3;
+
+    private static final int NAMES_PER_PAGE = 1_000;
+
+    /** Pages come one after the other, while the listings of single prefixes are short and run at once. */
+    private static final int PREFIXES_PER_PAGE = 8;
+
+    private final ObjectStore store;
+
+    PrefixListing(ObjectStore store) {
+        this.store = store;
+    }
+
+    /** Returns the objects, ascending by name. */
+    List<StoredObject> list(Collection<String> prefixes) throws IOException {
+        List<StoredObject> found = new ArrayList<>();
+        if (store.listsAllNames() || prefixes.size() <= 1) {
+            store.forEach(prefixes, found::add);
+        } else {
+            ParallelRequests.of(store)
+                    .map(groups(List.copyOf(NamePrefixes.of(prefixes).shortest())), this::listGroup)
+                    .forEach(found::addAll);
+        }
+        return found;
+    }
+
+    /** Divides sorted prefixes by the longest beginning of which they have only a few. */
+    private static Collection<List<String>> groups(List<String> sorted) {
+        Collection<List<String>> best = List.of(sorted);
+        for (int length = commonBeginning(sorted).length() + 1; best.size() < sorted.size(); length++) {
+            Map<String, List<String>> groups = new LinkedHashMap<>();
+            for (String prefix : sorted) {
+                groups.computeIfAbsent(prefix.substring(0, Math.min(length, prefix.length())), any -> new ArrayList<>())
+                        .add(prefix);
+            }
+            if (groups.size() > MAX_GROUPS) {
+                break;
+            }
+            best = groups.values();
+        }
+        return best;
+    }
+
+    private static String commonBeginning(List<String> sorted) {
+        String first = sorted.get(0);
+        int mismatch = Arrays.mismatch(
+                first.toCharArray(), sorted.get(sorted.size() - 1).toCharArray());
+        return mismatch < 0 ? first : first.substring(0, mismatch);
+    }
+
+    private List<StoredObject> listGroup(List<String> group) throws IOException {
+        NamePrefixes wanted = NamePrefixes.of(group);
+        AtomicLong allowed = new AtomicLong(NAMES_PER_PAGE * (1L + group.size() / PREFIXES_PER_PAGE));
+        List<StoredObject> found = new ArrayList<>();
+        try {
+            store.forEach(commonBeginning(group), object -> {
+                if (wanted.match(object.name().value())) {
+                    found.add(object);
+                } else if (allowed.decrementAndGet() == 0) {
+                    throw new TooManyNames();
+                }
+            });
+            return found;
+        } catch (TooManyNames e) {
+            return ParallelRequests.of(store).map(group, (String prefix) -> list(List.of(prefix))).stream()
+                    .flatMap(List::stream)
+                    .toList();
+        }
+    }
+
+    /** Ends a listing. */
+    private static final class TooManyNames extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+}

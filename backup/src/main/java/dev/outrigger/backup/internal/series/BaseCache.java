@@ -1,0 +1,112 @@
+package dev.outrigger.backup.internal.series;
+
+import dev.outrigger.backup.internal.context.Answer;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.IndexEntry;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.PieceListing;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keeps the {@link SeriesBases} of the latest backups, so that their tables do not each list the series. Safe for use by many threads. */
+public final class BaseCache implements AutoCloseable {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** A member can work for several coordinators, and does not learn when their backups end. */
+    private static final int MAX_BACKUPS = 4;
+
+    /** The least recently used first. Guarded by this. */
+    private final Map<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** @param attemptId that of the lock */
+    public record Key(Location location, SeriesFile.Member member, String attemptId) {}
+
+    /** @param search soft, since it can be as large as a manifest */
+    private record Entry(SoftReference<BaseSearch> search, PieceListing readable) {}
+
+    /** Returns the bases for a backup. Its member file must have been written: a {@link Sweep} relies on that order. */
+    public SeriesBases get(Key key, BackupRepository repository, BackupContext context, JobControl control)
+            throws IOException {
+        SeriesId series = key.member().series();
+        synchronized (this) {
+            Entry known = entries.get(key);
+            BaseSearch search = known == null ? null : known.search().get();
+            if (known != null && search != null) {
+                return new SeriesBases(repository, series, search, known.readable());
+            }
+        }
+        PieceListing readable = new PieceListing(context.pieces().spoolDirectory());
+        Answer<BaseSearch> search = new Answer<>(() -> begin(key.member(), repository, context));
+        try {
+            repository.requests().all(search, () -> repository.pieces().listReadable(series, readable, control));
+        } catch (IOException | RuntimeException | Error e) {
+            close(readable);
+            throw e;
+        }
+        put(key, new Entry(new SoftReference<>(search.get()), readable));
+        return new SeriesBases(repository, series, search.get(), readable);
+    }
+
+    /** The index tells the order of the members. Those that it lacks are deleted. */
+    private static BaseSearch begin(SeriesFile.Member own, BackupRepository repository, BackupContext context)
+            throws IOException {
+        Set<SeriesFile.Member> members = new HashSet<>();
+        List<IndexEntry> index = new ArrayList<>();
+        repository
+                .requests()
+                .all(
+                        () -> members.addAll(new Series(repository, own.series()).members()),
+                        () -> index.addAll(repository.index().entries(context.writer())));
+        members.remove(own);
+        Collections.reverse(index);
+        List<BackupId> backups = index.stream()
+                .map(IndexEntry::id)
+                .filter(id -> members.contains(new SeriesFile.Member(own.series(), id)))
+                .toList();
+        BaseSearch search = new BaseSearch(own.series(), context.nodeId(), backups);
+        search.readNext(repository);
+        return search;
+    }
+
+    private synchronized void put(Key key, Entry entry) {
+        forget(key);
+        entries.put(key, entry);
+        if (entries.size() > MAX_BACKUPS) {
+            forget(entries.keySet().iterator().next());
+        }
+    }
+
+    /** Lets the next call list the series again. A shard that still uses the old listing asks the store for each piece. */
+    public synchronized void forget(Key key) {
+        Optional.ofNullable(entries.remove(key)).ifPresent(entry -> close(entry.readable()));
+    }
+
+    /** Forgets all. */
+    @Override
+    public synchronized void close() {
+        List.copyOf(entries.keySet()).forEach(this::forget);
+    }
+
+    private static void close(PieceListing listing) {
+        try {
+            listing.close();
+        } catch (IOException e) {
+            LOG.debug("A temporary file could not be closed", e);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.outrigger.backup.internal.series;
+
+import dev.outrigger.backup.internal.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.manifest.Stamp;
+import dev.outrigger.backup.internal.manifest.TableStatus;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the base of each shard for one backup: the list in the newest backup of the series in which this node wrote the shard, else in the
+ * newest that has it. Replicas have different files, so those of this node fit best.
+ *
+ * <p>Reads the manifests from the newest, and only as far as needed, which is mostly one. A base that it misses costs only an upload. Safe
+ * for use by many threads.
+ */
+final class BaseSearch {
+
+    /** A member that has never led a shard finds that out only at the end. */
+    private static final int MAX_MANIFESTS = 100;
+
+    private final SeriesId series;
+    private final String nodeId;
+
+    // Guarded by this.
+    private final Deque<BackupId> unread;
+    private final Map<Shard, ManifestShard> bases = new HashMap<>();
+    private final Set<TableName> completed = new HashSet<>();
+    private final Set<TableName> failed = new HashSet<>();
+    private boolean knowsAllTables;
+
+    private record Shard(TableName table, int id) {}
+
+    /** @param backups of the series, the newest first */
+    BaseSearch(SeriesId series, String nodeId, List<BackupId> backups) {
+        this.series = series;
+        this.nodeId = nodeId;
+        this.unread = new ArrayDeque<>(backups.subList(0, Math.min(MAX_MANIFESTS, backups.size())));
+    }
+
+    /** Holds the lock while it asks the store. */
+    synchronized Optional<ManifestShard> find(BackupRepository repository, TableName table, int id) throws IOException {
+        Shard shard = new Shard(table, id);
+        while (!unread.isEmpty() && !isSettled(shard)) {
+            readNext(repository);
+        }
+        return Optional.ofNullable(bases.get(shard));
+    }
+
+    /** A shard is new if a backup of its table lacks it, and a table is new if a backup of all tables does. */
+    private boolean isSettled(Shard shard) {
+        ManifestShard base = bases.get(shard);
+        if (base != null) {
+            return isOwn(base);
+        }
+        return completed.contains(shard.table()) || (knowsAllTables && !failed.contains(shard.table()));
+    }
+
+    synchronized void readNext(BackupRepository repository) throws IOException {
+        if (!unread.isEmpty()) {
+            new Series(repository, series)
+                    .backup(repository.ownManifests(), unread.element())
+                    .filter(backup ->
+                            backup.recipients().equals(repository.files().recipients()))
+                    .ifPresent(this::add);
+            unread.remove();
+        }
+    }
+
+    private void add(Manifest backup) {
+        knowsAllTables |= backup.origin()
+                .flatMap(BackupOrigin::stamp)
+                .filter(Stamp::ofAllTables)
+                .isPresent();
+        for (ManifestTable table : backup.tables()) {
+            (table.status() == TableStatus.COMPLETED ? completed : failed).add(table.name());
+            for (ManifestShard shard : table.shards()) {
+                bases.merge(
+                        new Shard(table.name(), shard.id()),
+                        shard,
+                        (newer, older) -> isOwn(older) && !isOwn(newer) ? older : newer);
+            }
+        }
+    }
+
+    private boolean isOwn(ManifestShard shard) {
+        return shard.node().equals(nodeId);
+    }
+}
