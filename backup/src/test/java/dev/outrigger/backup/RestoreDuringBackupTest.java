@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.restore.TableState;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
@@ -104,6 +106,24 @@ class RestoreDuringBackupTest {
     private static void assertRows(
             Map<TableName, Map<String, String>> actual, Map<TableName, Map<String, String>> expected) {
         assertThat(rows(actual, ORDERS, USERS)).isEqualTo(rows(expected, ORDERS, USERS));
+    }
+
+    @Test
+    void aRestoreLeavesItsTablesAloneIfAnotherOneSpoilsTheBackupThatItAwaits() throws Exception {
+        String backup = backUpUntilTheSecondTable();
+        awaitPause(jobIdOf(restore(",\"table_names\":[\"orders\"]")));
+        RestorePlans plans = new RestorePlans(node.plans);
+        RestoreId impatient = plans.list().plans().get(0).restore();
+        String waiting = jobIdOf(restore(",\"table_names\":[\"users\"]"));
+        awaitPause(waiting);
+
+        // A member of 0.5.0 reads no claims.
+        plans.update(impatient, plan -> plan.with(ORDERS, table -> table.withState(TableState.STAGED)));
+        second.release();
+
+        node.await(backup, "failed");
+        assertThat(node.await(waiting, "failed").string("last_error")).contains("left alone");
+        assertThat(rows(node.tables.contents(), USERS)).containsExactly("today");
     }
 
     @Test

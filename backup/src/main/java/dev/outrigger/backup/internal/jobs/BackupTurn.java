@@ -79,10 +79,14 @@ final class BackupTurn implements RestoreFence {
         try {
             List<RestorePlan> restores = order.restores();
             Optional<BackupClaim> claim = claims.read(job).filter(found -> found.state() == State.BEGUN);
-            if (claim.isEmpty() || claim.get().isOvertaken(restores)) {
+            if (claim.isEmpty()) {
                 claims.revoke(job);
-                throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
+            } else if (claim.get().isOvertaken(restores)) {
+                order.revokeOvertaken(claim.get());
+            } else {
+                return;
             }
+            throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
         } catch (IOException e) {
             throw StoreException.of("the plan store", e);
         }

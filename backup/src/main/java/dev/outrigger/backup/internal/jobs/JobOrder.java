@@ -119,16 +119,18 @@ public final class JobOrder {
         noteSeen(claim.job(), restores);
         Optional<Task> job = queue.find(claim.job());
         if (job.isEmpty() || job.get().state().isFinal()) {
-            if (job.isPresent() && !isRevoked(claim.job())) {
-                spareUnsavedTables(claim, job.get());
+            if (job.isPresent() && !isRevoked(claim.job()) && !job.get().cancelRequested()) {
+                spareUnsavedTables(claim, BackupJson.failedTables(job.get()), restores());
             }
             remove(claim.job());
         } else if (claim.state() == State.REVOKED
                 || isRevoked(claim.job())
-                || claim.isOvertaken(restores)
                 || (job.get().cancelRequested() && restores.stream().anyMatch(claim::holdsBack))) {
             revoked.add(claim.job());
             claims.revoke(claim.job());
+        } else if (claim.isOvertaken(restores)) {
+            revokeOvertaken(claim);
+            revoked.add(claim.job());
         } else if (postponed.contains(claim.job()) && restores.stream().noneMatch(claim::yieldsTo)) {
             queue.resume(claim.job());
         }
@@ -165,13 +167,22 @@ public final class JobOrder {
         return firstSeen.computeIfAbsent(job, any -> BackupClaim.ids(restores));
     }
 
-    /** Fails the tables of waiting restores that an ended backup should have saved. Comes before the removal of the claim, which releases them. */
-    private void spareUnsavedTables(BackupClaim claim, Task job) throws IOException {
-        Predicate<TableName> isUnsaved = BackupJson.failedTables(job);
+    /** Revokes the claim of a backup that a restore has spoiled. Other restores may wait for that backup, which will save nothing. */
+    void revokeOvertaken(BackupClaim claim) throws IOException {
+        spareUnsavedTables(
+                claim,
+                any -> true,
+                restores().stream().filter(plan -> !claim.isOvertakenBy(plan)).toList());
+        claims.revoke(claim.job());
+    }
+
+    /** Fails the tables of waiting restores that a backup should have saved. Comes before the end of the claim, which releases them. */
+    private void spareUnsavedTables(BackupClaim claim, Predicate<TableName> isUnsaved, List<RestorePlan> restores)
+            throws IOException {
         String reason = "The table was left alone, since " + claim.describe() + " has failed to back it up."
                 + " To replace it without that backup, repeat the request.";
-        for (RestorePlan plan : restores()) {
-            if (plan.replaces() && claim.holdsBack(plan) && !job.cancelRequested()) {
+        for (RestorePlan plan : restores) {
+            if (plan.replaces() && claim.holdsBack(plan)) {
                 Set<TableName> spared = claim.shared(plan)
                         .map(PlannedTable::target)
                         .filter(isUnsaved)
@@ -211,7 +222,7 @@ public final class JobOrder {
             if (claim.state() != State.REVOKED
                     && claim.isOvertakenBy(plan)
                     && plans.read(plan.restore()).filter(claim::isOvertakenBy).isPresent()) {
-                claims.revoke(claim.job());
+                revokeOvertaken(claim);
             }
         }
         return awaitedBy(plan);
