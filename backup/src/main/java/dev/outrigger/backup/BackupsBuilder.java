@@ -414,8 +414,9 @@ public final class BackupsBuilder {
 
     /**
      * Sets how many shards a job compresses or reads at the same time. Each needs a thread and about 10 MiB of memory,
-     * and one more shard may wait for the disk or the store. For an incremental backup, each parallel shard also adds a
-     * thread that compresses pieces and four that send them. A table with one shard uses all of these threads.
+     * and one more shard may wait for the disk or the store. In a backup, up to 32 small shards can wait instead, each
+     * on its own thread. An incremental backup also has threads that send pieces: four for each parallel shard, or up
+     * to 32 if that is more. A table with one shard uses all threads that compress and send.
      *
      * <p>Default: the number of cores, but at most 4.
      *

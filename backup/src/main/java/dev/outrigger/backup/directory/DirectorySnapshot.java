@@ -1,10 +1,10 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.host.DetachedSnapshot;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
-import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -37,7 +37,7 @@ record DirectorySnapshot(
         List<HardLinks.Candidate> linkedFiles,
         Optional<String> fingerprint,
         List<String> warnings)
-        implements TableSnapshot {
+        implements DetachedSnapshot {
 
     @Override
     public List<ShardSnapshot> shards() {

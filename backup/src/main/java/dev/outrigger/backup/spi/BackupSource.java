@@ -9,6 +9,9 @@ import java.util.Optional;
  *
  * <p>Called on worker threads of the sidecar, never on an event loop. An exception fails the backup of the requested table. Its message
  * goes to the log, but not to clients.
+ *
+ * <p>A backup closes the {@linkplain #snapshot snapshot} of one table before it asks for that of the next. Snapshots that were
+ * {@linkplain #snapshots taken together} may be read at the same time.
  */
 public interface BackupSource {
 

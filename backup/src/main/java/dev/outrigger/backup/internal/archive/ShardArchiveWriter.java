@@ -41,7 +41,8 @@ public final class ShardArchiveWriter {
     /** A name is in a list and in a header. A character has up to three bytes. */
     private static final int MAX_BYTES_PER_CHARACTER = 2 * 3;
 
-    private static final long MAX_BYTES_WITHOUT_FILES = 2 << 20;
+    /** The headers and the padding of the archive's own entries, the end of the tar, and the header of age. */
+    private static final long MAX_BYTES_OF_FRAME = 64 << 10;
 
     /** What compression and encryption add to data that cannot be compressed is less than this fraction. */
     private static final int COMPRESSION_OVERHEAD = 128;
@@ -60,8 +61,8 @@ public final class ShardArchiveWriter {
     }
 
     /** Returns the greatest length that the archive of some files can have in bytes. Most are much shorter, because they are compressed. */
-    public static long maxBytes(List<ShardFile> files) {
-        long raw = MAX_BYTES_WITHOUT_FILES;
+    public static long maxBytes(ArchiveHeader header, List<ShardFile> files) {
+        long raw = MAX_BYTES_OF_FRAME + new HeaderDocument(header, List.of(), false).encode().length;
         for (ShardFile file : files) {
             raw += file.bytes() + MAX_BYTES_PER_FILE + (long) file.path().length() * MAX_BYTES_PER_CHARACTER;
         }

@@ -7,11 +7,12 @@ import dev.outrigger.backup.internal.context.SnapshotSpace;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.create.ListedShard;
 import dev.outrigger.backup.internal.create.ShardBackup;
-import dev.outrigger.backup.internal.create.WrittenObjects;
+import dev.outrigger.backup.internal.create.ShardWorkers;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.SeriesBases;
+import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -64,7 +65,7 @@ public final class AssignedShardBackup {
         this.repository = repository;
         this.control = control;
         this.bases = lock.bases();
-        this.fence = new LockFence(repository, request, lock);
+        this.fence = new LockFence(repository, request, lock, context.parallelShards());
     }
 
     /** Writes the shards of a backup that has the disk to itself. */
@@ -133,24 +134,37 @@ public final class AssignedShardBackup {
         control.phase("table " + request.table(), all, led.size());
         // The coordinator has written the member file before its first request.
         Optional<SeriesBases> series = bases.get(repository, request.token(), request.series(), context.nodeId());
-        new ShardBackup(context, repository, new WrittenObjects(), control, request.createdAt(), readBytes::add)
-                .writeAll(request.table(), missing, request.names(), series, new ShardBackup.Listener() {
-                    @Override
-                    public void explained(String line) {
-                        explanations.add(line);
-                    }
+        control.remaining(missing.stream().mapToLong(ListedShard::bytes).sum(), missing.size());
+        try (ShardWorkers workers = new ShardWorkers(context, repository, control)) {
+            ShardBackup backup = new ShardBackup(
+                    workers, request.table(), request.backup(), request.createdAt(), series, listener(takenAt));
+            backup.begin();
+            backup.writeAll(missing, request.names(), false);
+        }
+    }
 
-                    @Override
-                    public void beforeCommit(ObjectName name) throws Exception {
-                        fence.requireLocked();
-                    }
+    private ShardBackup.Listener listener(Instant takenAt) {
+        return new ShardBackup.Listener() {
+            @Override
+            public void explained(String line) {
+                explanations.add(line);
+            }
 
-                    @Override
-                    public void written(ListedShard shard, ManifestShard entry, StoredObject stored) throws Exception {
-                        fence.requireUsable(stored.name());
-                        written.put(
-                                shard.id(), new WrittenShard(entry, shard.description(), stored, Optional.of(takenAt)));
-                    }
-                });
+            @Override
+            public void read(long bytes) {
+                readBytes.add(bytes);
+            }
+
+            @Override
+            public void beforeCommit(ObjectName name) throws Exception {
+                fence.requireLocked();
+            }
+
+            @Override
+            public void written(ShardDescription shard, ManifestShard entry, StoredObject stored) throws Exception {
+                fence.requireUsable(stored.name());
+                written.put(shard.id(), new WrittenShard(entry, shard, stored, Optional.of(takenAt)));
+            }
+        };
     }
 }

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.create.AttemptContext;
 import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.create.MemberEncryption;
 import dev.outrigger.backup.internal.create.MemberFailedException;
+import dev.outrigger.backup.internal.create.RunningTables;
 import dev.outrigger.backup.internal.create.TableBackup;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
@@ -100,8 +101,8 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             }
 
             @Override
-            public ManifestTable write(TableName table, AttemptContext attempt) throws Exception {
-                return new ClusterTableBackup(members, table, shards(members, table), attempt).write();
+            public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running) throws Exception {
+                return Optional.of(new ClusterTableBackup(members, table, shards(members, table), attempt).write());
             }
         };
     }

@@ -26,15 +26,17 @@ public final class LastLock {
         return bases;
     }
 
-    /** Tells whether a backup has a lock now that meets a condition. */
-    boolean matches(BackupRepository repository, BackupId id, Predicate<LockRecord> condition) throws IOException {
+    /** Tells whether a backup still has the lock that was read last, and that meets a condition. */
+    boolean stillMatches(BackupRepository repository, BackupId id, Predicate<LockRecord> condition) throws IOException {
         StoredLock known = last.get();
-        if (known != null
+        return known != null
                 && known.id().equals(id)
                 && known.lock().filter(condition).isPresent()
-                && repository.stat(known.stored().name()).equals(Optional.of(known.stored()))) {
-            return true;
-        }
+                && repository.stat(known.stored().name()).equals(Optional.of(known.stored()));
+    }
+
+    /** Reads the lock of a backup, and tells whether it meets a condition. */
+    boolean matches(BackupRepository repository, BackupId id, Predicate<LockRecord> condition) throws IOException {
         Optional<StoredLock> read = repository.locks().read(id);
         last = new SoftReference<>(read.orElse(null));
         return read.flatMap(StoredLock::lock).filter(condition).isPresent();

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupConflictException;
 import dev.outrigger.backup.internal.encryption.Recipients;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.LockRecord;
 import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -12,6 +13,8 @@ import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 
 /**
  * Prevents that a member writes files for a coordinator that does not expect them any more. The coordinator's lock names the files of a
@@ -26,7 +29,11 @@ final class LockFence {
     private final ShardBackupRequest request;
     private final LastLock lock;
 
-    LockFence(BackupRepository repository, ShardBackupRequest request, LastLock lock) {
+    /** Held while a lock or a manifest is read. Each can have megabytes, and many shards ask at once. */
+    private final Semaphore reading;
+
+    LockFence(BackupRepository repository, ShardBackupRequest request, LastLock lock, int parallelShards) {
+        this.reading = new Semaphore(parallelShards > 0 ? parallelShards : Integer.MAX_VALUE);
         this.lock = lock;
         this.repository = repository;
         this.request = request;
@@ -45,20 +52,26 @@ final class LockFence {
                             + ", and the coordinator has " + request.recipients()
                             + ". Give all members the same backup-recipients-file, and restart those that you change.");
         }
-        boolean isLocked = lock.matches(
-                repository,
-                request.backup(),
-                found -> found.token().equals(request.token())
+        Predicate<LockRecord> isOwn = found -> found.token().equals(request.token())
                         && found.bootId().equals(request.attemptId())
                         && found.recipients().equals(own)
                         && found.series().equals(request.series())
-                        && found.tables().stream().anyMatch(this::namesRequestedFiles));
-        if (!isLocked) {
+                        && found.tables().stream().anyMatch(this::namesRequestedFiles);
+        if (!lock.stillMatches(repository, request.backup(), isOwn) && !matches(isOwn)) {
             throw new BackupConflictException(
                     "This member finds no lock file that lets it write table '" + request.table() + "' of backup '"
                             + request.backup().clientId()
                             + "'. Unless the backup has ended or was deleted, check that the location is the same storage on"
                             + " all members: one shared directory, or the same s3-endpoint.");
+        }
+    }
+
+    private boolean matches(Predicate<LockRecord> condition) throws IOException {
+        reading.acquireUninterruptibly();
+        try {
+            return lock.matches(repository, request.backup(), condition);
+        } finally {
+            reading.release();
         }
     }
 
@@ -74,6 +87,10 @@ final class LockFence {
      * @throws BackupConflictException if the backup was committed or aborted without the file
      */
     void requireUsable(ObjectName written) throws IOException, BackupConflictException {
+        if (repository.stat(request.names().manifest()).isEmpty()) {
+            return;
+        }
+        reading.acquireUninterruptibly();
         try {
             Optional<Manifest> decided = repository.manifests().read(request.backup());
             if (decided.isPresent() && repository.removal(JobControl.NONE).removeIfUnused(written, decided.get())) {
@@ -83,6 +100,8 @@ final class LockFence {
             }
         } catch (BadManifestException e) {
             LOG.warn("File {} stays, because the manifest is unreadable and may name it", written, e);
+        } finally {
+            reading.release();
         }
     }
 }

@@ -108,7 +108,7 @@ final class ShardBackupHandler {
         }
         repositories.capabilities(repository);
         try {
-            new LockFence(repository, request, lastLock).requireLocked();
+            new LockFence(repository, request, lastLock, 1).requireLocked();
         } catch (BackupConflictException e) {
             throw new RejectedRequestException(Reason.CONFLICT, String.valueOf(e.getMessage()));
         }

@@ -15,6 +15,9 @@ public interface JobControl {
     /** Begins a phase of the job: its name in a few words, and its size. All that earlier phases have left counts as done. */
     default void phase(String name, long bytes, int shards) {}
 
+    /** Gives the current phase another name and more work. What remains of it does not count as done. */
+    default void continuePhase(String name, long moreBytes, int moreShards) {}
+
     /** Announces that the current phase has more bytes than were known when it began. */
     default void extend(long bytes) {}
 

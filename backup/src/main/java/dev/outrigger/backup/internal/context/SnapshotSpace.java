@@ -28,6 +28,9 @@ public final class SnapshotSpace {
     /** No size is known in advance. A further snapshot fits if one as large as all others would take at most this part of the free space. */
     private static final int FURTHER_PART = 2;
 
+    /** A backup's own tables overlap only to save time. So they may take just this part of the space that the next snapshot may need. */
+    private static final int OVERLAP_PART = 100;
+
     /** To measure a snapshot can mean to look at each of its files. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -121,6 +124,24 @@ public final class SnapshotSpace {
             } finally {
                 waitsForRoom = false;
             }
+        }
+
+        /**
+         * Tells whether the backup may open a further snapshot now, while it still writes others.
+         *
+         * @param bytes the length of their files
+         */
+        public boolean hasRoomBeside(long bytes) {
+            List<Share> others = others(this);
+            try {
+                if (bytes > usableBytes.call() / OVERLAP_PART) {
+                    return false;
+                }
+            } catch (Exception | LinkageError | AssertionError e) { // The host or its file system fails.
+                LOG.debug("The free space is unknown", e);
+                return false;
+            }
+            return others.stream().allMatch(Share::waits) && leaveRoom(others);
         }
 
         private boolean tryEnter() {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * <p>The lock names every file before the file is written, itself or through the metadata of its table. After a crash
  * it tells which files to remove. One write names the files of all tables that are still to be written, and complete
- * tables are recorded as the {@link LockSchedule} says. Used by one thread.
+ * tables are recorded as the {@link LockSchedule} says. Once the series is set, it is safe for use by many threads.
  *
  * <p>If a table needs new names, the same write reserves spare names for the later tables, since a member that fails
  * for one table usually fails for the next.
@@ -58,7 +58,7 @@ final class BackupLock {
     /** The files that this attempt writes. No other attempt uses their names. */
     private final Map<TableName, List<ObjectName>> ownFiles = new HashMap<>();
 
-    private LockRecord lockRecord;
+    private volatile LockRecord lockRecord;
     private BackupNames names;
 
     /** The lock as this attempt has replaced it last. */
@@ -183,7 +183,7 @@ final class BackupLock {
      *
      * @param shards none if they are not known yet
      */
-    void expect(TableName table, List<Integer> shards) {
+    synchronized void expect(TableName table, List<Integer> shards) {
         Optional.ofNullable(completed.remove(table)).ifPresent(old -> manifestBytes -= minBytes(old));
         if (ManifestCodec.minBytes(names, table, shards.size()) <= ManifestCodec.MAX_BYTES) {
             expected.put(table, shards);
@@ -197,29 +197,42 @@ final class BackupLock {
      * @throws TooManyShardsException if the manifest certainly cannot list the shards beside those of the complete tables
      */
     LockedTable take(TableName table, List<Integer> shards, boolean metadataFirst) throws IOException {
-        if (manifestBytes + ManifestCodec.minBytes(names, table, shards.size()) > ManifestCodec.MAX_BYTES) {
-            throw new TooManyShardsException(table, shards.size());
+        Optional<LockedTable> found;
+        synchronized (this) {
+            if (manifestBytes + ManifestCodec.minBytes(names, table, shards.size()) > ManifestCodec.MAX_BYTES) {
+                throw new TooManyShardsException(table, shards.size());
+            }
+            found = reserved.take(table, shards, metadataFirst);
+            if (found.isEmpty()) {
+                return own(table, shards, found);
+            }
         }
-        Optional<LockedTable> found = reserved.take(table, shards, metadataFirst);
-        if (found.isPresent()
-                && found.get().shards().isEmpty()
+        // Other tables check their names meanwhile.
+        if (found.get().shards().isEmpty()
                 && found.get().suffix().isEmpty()
                 && isTaken(entry(table, shards, ""))) {
             // The names of its archives could not be checked earlier.
             LockedTable unusable = found.get();
-            found = reserved.take(table, shards, metadataFirst);
-            reserved.add(unusable);
+            synchronized (this) {
+                found = reserved.take(table, shards, metadataFirst);
+                reserved.add(unusable);
+            }
         }
         if (found.isPresent() && hasForeignFiles(found.get())) {
             // They have come since the lock named them. Whoever releases the lock would remove them.
-            LockedTable foreign = found.get();
-            lockRecord = lockRecord.with(
-                    lockRecord.tables().stream()
-                            .filter(other -> !other.equals(foreign))
-                            .toList(),
-                    lockRecord.completed());
+            forget(found.get());
             found = Optional.empty();
         }
+        return own(table, shards, found);
+    }
+
+    private synchronized void forget(LockedTable foreign) {
+        lockRecord = lockRecord.with(
+                lockRecord.tables().stream().filter(other -> !other.equals(foreign)).toList(), lockRecord.completed());
+    }
+
+    private synchronized LockedTable own(TableName table, List<Integer> shards, Optional<LockedTable> found)
+            throws IOException {
         LockedTable entry = found.isPresent() ? found.get() : reserve(table, shards);
         ownFiles.computeIfAbsent(table, any -> new ArrayList<>()).addAll(files(entry.withShards(shards)));
         return entry;
@@ -286,7 +299,7 @@ final class BackupLock {
     }
 
     /** Notes that a table is complete or has failed. */
-    void markDone(ManifestTable table) {
+    synchronized void markDone(ManifestTable table) {
         expected.remove(table.name());
         if (table.status() == TableStatus.COMPLETED && !table.equals(completed.get(table.name()))) {
             putCompleted(table);
@@ -304,14 +317,14 @@ final class BackupLock {
     }
 
     /** Records the complete tables if that is worth a write. */
-    void recordIfDue(int allTables) throws IOException {
+    synchronized void recordIfDue(int allTables) throws IOException {
         if (schedule.isDue(context.ticker(), recorded, unrecorded, allTables)) {
             recordCompleted();
         }
     }
 
     /** Records the complete tables, so that another process need not write them again. */
-    void recordCompleted() throws IOException {
+    synchronized void recordCompleted() throws IOException {
         try {
             if (unrecorded.tables() > 0) {
                 write(List.of());
@@ -323,7 +336,7 @@ final class BackupLock {
     }
 
     /** Writes the lock again if a process that was paused has replaced it. Members would refuse all further tables. */
-    void restoreIfReplaced() throws IOException {
+    synchronized void restoreIfReplaced() throws IOException {
         if (stored.isPresent()
                 && repository
                         .stat(names.lock())
@@ -334,7 +347,7 @@ final class BackupLock {
     }
 
     /** Returns the files of a table that this attempt may have written. No other attempt can commit them. */
-    List<ObjectName> ownFiles(TableName table) {
+    synchronized List<ObjectName> ownFiles(TableName table) {
         return ownFiles.getOrDefault(table, List.of());
     }
 

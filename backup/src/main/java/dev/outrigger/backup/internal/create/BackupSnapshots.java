@@ -3,7 +3,9 @@ package dev.outrigger.backup.internal.create;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.SnapshotSpace;
+import dev.outrigger.backup.internal.host.DetachedSnapshot;
 import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -67,7 +69,12 @@ public final class BackupSnapshots implements AutoCloseable {
      * @param takenAt when the snapshot was begun
      * @param written the shards that are at the location, by their ids; several threads add to it
      */
-    record OpenTable(TableSnapshot snapshot, ListedTable files, Instant takenAt, Map<Integer, ManifestShard> written) {}
+    record OpenTable(TableSnapshot snapshot, ListedTable files, Instant takenAt, Map<Integer, ManifestShard> written) {
+
+        List<ListedShard> missing() {
+            return files.shards().stream().filter(shard -> !written.containsKey(shard.id())).toList();
+        }
+    }
 
     /** Creates the snapshots of a backup that has the disk to itself. */
     public BackupSnapshots() {
@@ -205,6 +212,11 @@ public final class BackupSnapshots implements AutoCloseable {
         }
     }
 
+    /** Remembers that a snapshot must not be read again, in case the attempt ends before it is replaced. */
+    void markStale(TableName table, StaleSnapshotException reason) {
+        failed.put(table, reason);
+    }
+
     boolean canRetake(TableName table) {
         return !retaken.contains(table);
     }
@@ -219,7 +231,7 @@ public final class BackupSnapshots implements AutoCloseable {
                         .toList()
                 : List.of(stale);
         for (TableName table : tables) {
-            Optional.ofNullable(open.remove(table)).ifPresent(closed -> space.close(closed.snapshot()));
+            closeSnapshot(table);
             failed.remove(table);
             completed.remove(table);
             retaken.add(table);
@@ -252,14 +264,34 @@ public final class BackupSnapshots implements AutoCloseable {
                 .toList();
     }
 
-    boolean isOpen(TableName table) {
-        return open.containsKey(table);
+    /** Returns the snapshot of a table if it is open. */
+    Optional<OpenTable> find(TableName table) {
+        return Optional.ofNullable(open.get(table));
+    }
+
+    /** Tells whether a table has an open snapshot that may keep its engine paused, or block the host's next one. */
+    boolean mayHoldHost(TableName table) {
+        return find(table).filter(found -> !(found.snapshot() instanceof DetachedSnapshot)).isPresent();
+    }
+
+    /**
+     * Closes a snapshot that is read, if it may hold the host. Should the store then fail, the next attempt takes another. So one that
+     * shares its moment with others stays.
+     */
+    void releaseHost(TableName table) {
+        if (mayHoldHost(table) && !together.contains(table)) {
+            closeSnapshot(table);
+        }
+    }
+
+    private void closeSnapshot(TableName table) {
+        Optional.ofNullable(open.remove(table)).ifPresent(closed -> space.close(closed.snapshot()));
     }
 
     /** Closes the snapshot of a table that is complete or has failed. */
     void close(ManifestTable table) {
         completed.put(table.name(), table);
-        Optional.ofNullable(open.remove(table.name())).ifPresent(closed -> space.close(closed.snapshot()));
+        closeSnapshot(table.name());
     }
 
     /** Returns a table if an attempt in this process has completed it, so that its files need not be read. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
+import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -22,6 +23,11 @@ record ListedTable(TableName name, TableDescription description, List<ListedShar
         List<ListedShard> shards =
                 ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), parallelShards);
         return new ListedTable(table, snapshot.description(), shards);
+    }
+
+    /** Estimates the length of the tars, in which empty files count too. */
+    long tarBytes() {
+        return shards.stream().mapToLong(shard -> ShardArchiveWriter.tarBytes(shard.files())).sum();
     }
 
     long bytes() {

@@ -5,17 +5,12 @@ import dev.outrigger.backup.internal.context.CurrentJob;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.create.BackupSnapshots.OpenTable;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Writes tables from the snapshots of this node. */
 public final class LocalTableWriter implements TableWriter {
@@ -47,56 +42,19 @@ public final class LocalTableWriter implements TableWriter {
         return attempt.snapshots().shards(table);
     }
 
-    /** Writes the shards that an earlier attempt in this process has not written from the same snapshot. */
     @Override
-    public ManifestTable write(TableName table, AttemptContext attempt) throws Exception {
+    public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running) throws Exception {
         Optional<OpenTable> open =
                 CurrentJob.call(attempt.control(), () -> attempt.snapshots().open(table, attempt.context()));
         if (open.isEmpty()) {
-            return ManifestTable.failed(table, TableWriter.noSuchTable(table));
+            return Optional.of(ManifestTable.failed(table, TableWriter.noSuchTable(table)));
         }
-        ListedTable files = open.get().files();
-        Map<Integer, ManifestShard> written = open.get().written();
-        attempt.size().add(files);
+        attempt.size().add(open.get().files());
         TableLayout.of(attempt.context().source())
                 .warnings(open.get().snapshot())
                 .forEach(attempt::warn);
-        byte[] metadata = new TableMetadata(
-                        table,
-                        files.description(),
-                        files.shards().stream().map(ListedShard::description).toList())
-                .encode();
-
-        List<ListedShard> missing = files.shards().stream()
-                .filter(shard -> !written.containsKey(shard.id()))
-                .toList();
-        TableBackup backup = new TableBackup(table, attempt);
-        BackupNames names =
-                backup.lockNames(missing.stream().map(ListedShard::id).toList(), metadata);
-        attempt.control().phase("table " + table, files.bytes(), files.shards().size());
-        new ShardBackup(
-                        attempt.context(),
-                        attempt.repository(),
-                        attempt.writtenObjects(),
-                        attempt.control(),
-                        attempt.request().requestedAt(),
-                        attempt.snapshots()::addRead)
-                .writeAll(
-                        table,
-                        missing,
-                        names,
-                        attempt.snapshots()
-                                .bases()
-                                .get(
-                                        attempt.repository(),
-                                        attempt.request().token(),
-                                        attempt.series(),
-                                        attempt.context().nodeId()),
-                        (shard, entry, stored) -> written.put(shard.id(), entry));
-        return backup.finish(
-                metadata,
-                List.copyOf(new TreeMap<>(written).values()),
-                Optional.of(open.get().takenAt()));
+        running.start(open.get());
+        return Optional.empty();
     }
 
     @Override

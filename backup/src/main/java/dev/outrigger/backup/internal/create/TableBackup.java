@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps before and after the shards of a table, whoever writes them: locks the names, and writes the metadata. Used by one thread. */
+/** The steps before and after the shards of a table, whoever writes them: locks the names, and writes the metadata. Used by one thread at a time. */
 public final class TableBackup {
 
     private final TableName table;
@@ -22,9 +22,6 @@ public final class TableBackup {
 
     /** The names that were locked last. */
     private BackupNames names;
-
-    /** Present once it is written, which may be before the archives. */
-    private Optional<BackupFile> metadataFile = Optional.empty();
 
     public TableBackup(TableName table, AttemptContext attempt) {
         this.table = table;
@@ -43,23 +40,17 @@ public final class TableBackup {
         return names;
     }
 
-    /**
-     * Chooses the names of the archives and of the known metadata, and records them in the lock. If the lock was
-     * written before the shards were known, the metadata becomes their list.
-     */
-    BackupNames lockNames(List<Integer> shards, byte[] metadata) throws IOException {
+    /** Chooses the names for a caller that can write the metadata first. It must do so if the entry lists no shards. */
+    LockedTable lockNamesOrMetadata(List<Integer> shards) throws IOException {
         LockedTable entry = attempt.lock().take(table, shards, true);
         names = entry.names(names.id());
-        if (entry.shards().isEmpty()) {
-            writeMetadata(metadata);
-        }
-        return names;
+        return entry;
     }
 
-    private void writeMetadata(byte[] metadata) throws IOException {
+    BackupFile writeMetadata(byte[] metadata) throws IOException {
         DataFiles.Written written = attempt.repository().files().writeMetadata(names.metadata(table), metadata);
         attempt.writtenObjects().add(written.stored());
-        metadataFile = Optional.of(written.file());
+        return written.file();
     }
 
     /** Returns what is at the location under some names, in the same order; empty where nothing is. */
@@ -74,10 +65,6 @@ public final class TableBackup {
      */
     public ManifestTable finish(byte[] metadata, List<ManifestShard> archives, Optional<Instant> snapshotAt)
             throws IOException {
-        if (metadataFile.isEmpty()) {
-            writeMetadata(metadata);
-        }
-
-        return new ManifestTable(table, Optional.empty(), metadataFile, archives, snapshotAt);
+        return new ManifestTable(table, Optional.empty(), Optional.of(writeMetadata(metadata)), archives, snapshotAt);
     }
 }

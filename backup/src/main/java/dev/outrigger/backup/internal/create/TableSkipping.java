@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** What the {@link ShardSkipping} of all shards of one table share in one attempt. Safe for use by many threads. */
 final class TableSkipping {
@@ -37,6 +36,7 @@ final class TableSkipping {
     private final BackupContext context;
     private final BackupRepository repository;
     private final JobControl control;
+    private final ChangedTables changedTables;
     private final Consumer<String> explanations;
     private final TableName table;
     private final BackupId backup;
@@ -45,21 +45,17 @@ final class TableSkipping {
 
     private volatile boolean hasFoundDifference;
 
-    /** Null until a file could be skipped, so that other tables cost no request. Guarded by this. */
-    private @Nullable Boolean hadRecord;
-
     /** @param explanations receives the lines that the job's log gets about why a shard is read in full */
     TableSkipping(
-            BackupContext context,
-            BackupRepository repository,
-            JobControl control,
+            ShardWorkers workers,
             Consumer<String> explanations,
             TableName table,
             BackupId backup,
             boolean isIncremental) {
-        this.context = context;
-        this.repository = repository;
-        this.control = control;
+        this.context = workers.context;
+        this.repository = workers.repository;
+        this.control = workers.control;
+        this.changedTables = workers.changedTables;
         this.explanations = explanations;
         this.table = table;
         this.backup = backup;
@@ -105,14 +101,7 @@ final class TableSkipping {
 
     /** Tells whether the table must be read in full. Where one file has changed, others may have too. */
     boolean hasChanged() throws IOException {
-        return hasFoundDifference || hadRecord();
-    }
-
-    private synchronized boolean hadRecord() throws IOException {
-        if (hadRecord == null) {
-            hadRecord = repository.changes().has(context.writer(), table);
-        }
-        return hadRecord;
+        return hasFoundDifference || changedTables.contains(table);
     }
 
     void foundDifference() {
@@ -141,6 +130,7 @@ final class TableSkipping {
                 context.nodeId(),
                 context.clock().instant().truncatedTo(ChronoUnit.MILLIS));
         repository.changes().add(changed, context.random());
+        changedTables.forget();
         control.log("The immutable file " + paths.get(0)
                 + (paths.size() > 1 ? ", and " + (paths.size() - 1) + " more," : "")
                 + " of table " + finding.table() + ", shard " + finding.shard() + ", has changed since backup "

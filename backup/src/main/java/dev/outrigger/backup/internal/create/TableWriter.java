@@ -6,6 +6,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes the tables of a backup: those of this node, or those whose shards are on the members of a cluster. Safe for use by many threads. */
 public interface TableWriter {
@@ -34,10 +35,11 @@ public interface TableWriter {
     /**
      * Writes all shards of a table, and its metadata.
      *
+     * @return empty if the table was added to those that are running
      * @throws MemberFailedException if a member does not write its shards
      * @throws StoreException if the store fails
      */
-    ManifestTable write(TableName table, AttemptContext attempt) throws Exception;
+    Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running) throws Exception;
 
     /** Removes what was written for a table that has failed, if that is safe before the backup is decided. */
     default void discard(ManifestTable failed, AttemptContext attempt) throws IOException {}

@@ -46,6 +46,13 @@ final class JobProgress {
         shards.begin(phaseShards);
     }
 
+    void continuePhase(String name, long moreBytes, int moreShards) {
+        phase = name;
+        extend(moreBytes);
+        shards.begun += moreShards;
+        shards.remaining += moreShards;
+    }
+
     void extend(long moreBytes) {
         bytes.begun += moreBytes;
         bytes.remaining += moreBytes;

@@ -172,6 +172,11 @@ public final class TaskControl implements JobControl {
     }
 
     @Override
+    public void continuePhase(String name, long moreBytes, int moreShards) {
+        report(() -> progress.continuePhase(shortenPhase(name), moreBytes, moreShards));
+    }
+
+    @Override
     public void extend(long bytes) {
         report(() -> progress.extend(bytes));
     }

@@ -28,15 +28,19 @@ public final class PieceWorkers implements AutoCloseable {
 
     private final DaemonThreadPool requests;
 
-    /** Takes no thread and no memory yet, but keeps the readers of the store from taking more. */
-    public PieceWorkers(BackupContext context, ObjectStore.SendLimits limits) {
+    /**
+     * Takes no thread and no memory yet, but keeps the readers of the store from taking more.
+     *
+     * @param smallRequests how many the store takes at once. The memory limits the large ones
+     */
+    public PieceWorkers(BackupContext context, ObjectStore.SendLimits limits, int smallRequests) {
         int shards = Math.max(1, context.parallelShards());
         int pieceBytes = context.pieces().maxPieceBytes();
         this.hasThreads = context.parallelShards() > 0;
         this.memory = limits.readAhead()
                 .lend(Math.min(ChunkPool.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
         this.compressors = DaemonThreadPool.of("compress", shards);
-        this.requests = DaemonThreadPool.of("pieces", Math.min(limits.requests(), shards * REQUESTS_PER_SHARD));
+        this.requests = DaemonThreadPool.of("pieces", Math.min(limits.requests(), Math.max(smallRequests, shards * REQUESTS_PER_SHARD)));
         this.reuseLimit = context.pieces().reuseLimit().get();
         this.window = new SendWindow(limits.timeout());
     }
@@ -53,11 +57,11 @@ public final class PieceWorkers implements AutoCloseable {
         return window;
     }
 
-    Executor compressors() {
+    public Executor compressors() {
         return hasThreads ? compressors : Runnable::run;
     }
 
-    Executor requests() {
+    public Executor requests() {
         return hasThreads ? requests : Runnable::run;
     }
 

@@ -87,6 +87,9 @@ public final class PieceWriter implements Closeable {
     @FunctionalInterface
     public interface Tar {
         ArchiveSummary writeTo(TarSink sink) throws IOException, InterruptedException;
+
+        /** Called at the end of the tar, before the sink waits for its last pieces. */
+        default void ended() {}
     }
 
     /**
@@ -106,7 +109,7 @@ public final class PieceWriter implements Closeable {
             }
             unread = new UnreadPieces(base, listed, check, workers.requests(), control);
             try {
-                return tar.writeTo(sink(base, listed, tarBytes));
+                return tar.writeTo(sink(base, listed, tarBytes, tar));
             } finally {
                 unread = null;
                 buffer.release();
@@ -138,7 +141,7 @@ public final class PieceWriter implements Closeable {
         }
     }
 
-    private TarSink sink(BaseList base, ListedPieces listed, long tarBytes) {
+    private TarSink sink(BaseList base, ListedPieces listed, long tarBytes, Tar tar) {
         Mac ids = store.ids(first.series());
         PieceCutter.Receiver receiver = new PieceCutter.Receiver() {
             @Override
@@ -155,6 +158,7 @@ public final class PieceWriter implements Closeable {
 
             @Override
             public ArchiveSummary finish(long rawBytes, long entries) throws IOException {
+                tar.ended();
                 addLines(0);
                 return new ArchiveSummary(list.length(), Digests.hex(listHash), rawBytes, entries);
             }

@@ -12,8 +12,11 @@ import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** The {@linkplain ChangeRecordName change records} at one location. Only an operator removes one. Safe for use by many threads. */
@@ -86,11 +89,15 @@ public final class ChangeRecords {
         return writers.stream().findFirst().map(encoded -> new WriterName(URLDecoder.decode(encoded, UTF_8)));
     }
 
-    /** Tells whether a table has a record, also where this process has filed the writer's records under another. Reads no record. */
-    public boolean has(WriterName writer, TableName table) throws IOException {
+    /** Tells which tables have a record now, also where this process has filed the writer's records under another. Reads no record. */
+    public Predicate<TableName> tables(WriterName writer) throws IOException {
+        Set<String> keys = new HashSet<>();
+        list(writer).forEach(name -> keys.add(name.table()));
         Optional<WriterName> other = written.redirection(writer);
-        return !list(writer, table).isEmpty()
-                || (other.isPresent() && !list(other.get(), table).isEmpty());
+        if (other.isPresent()) {
+            list(other.get()).forEach(name -> keys.add(name.table()));
+        }
+        return table -> keys.contains(ChangeRecordName.key(table));
     }
 
     /** Lists the records of a writer, ascending by table and earlier backup. */

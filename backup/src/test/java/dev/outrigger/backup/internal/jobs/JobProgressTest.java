@@ -40,6 +40,17 @@ class JobProgressTest {
     }
 
     @Test
+    void aTableThatBeginsBesideAnotherDoesNotEndIt() {
+        progress.total(300, 3);
+        progress.phase("table a", 200, 2);
+        progress.continuePhase("table a", 100, 1);
+        progress.transferred(100);
+        progress.shardDone();
+        assertThat(progress.report())
+                .isEqualTo(TaskProgress.ofPhase("table a").bytes(100, 300).shards(1, 3));
+    }
+
+    @Test
     void theTotalIsUnknownUntilAllTablesAreListed() {
         progress.phase("table a", 200, 2);
         assertThat(progress.report().totalBytes()).isEmpty();

@@ -49,7 +49,7 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
     ManifestShard write(String backup, Optional<ManifestShard> base, JobControl control) throws Exception {
         SeriesFile.Member member = new SeriesFile.Member(SERIES, new BackupId(backup));
         long tarBytes = (long) pieces * PIECE_BYTES;
-        try (PieceWorkers workers = new PieceWorkers(context, location.sendLimits());
+        try (PieceWorkers workers = new PieceWorkers(context, location.sendLimits(), 1);
                 PieceWriter writer = new PieceWriter(context, store(), workers, member, Recipients.NONE, control)) {
             ArchiveSummary summary = writer.write(base, tarBytes, tar -> {
                 SplittableRandom random = new SplittableRandom(1);

@@ -88,9 +88,9 @@ class ChangeRecordsTest {
     void aRecordConcernsOnlyItsWriterAndTable() throws Exception {
         changes().add(files(List.of("data/a")), random);
 
-        assertThat(changes().has(WRITER, USERS)).isTrue();
-        assertThat(changes().has(WRITER, new TableName("user"))).isFalse();
-        assertThat(changes().has(new WriterName("node"), USERS)).isFalse();
+        assertThat(changes().tables(WRITER).test(USERS)).isTrue();
+        assertThat(changes().tables(WRITER).test(new TableName("user"))).isFalse();
+        assertThat(changes().tables(new WriterName("node")).test(USERS)).isFalse();
     }
 
     @Test
