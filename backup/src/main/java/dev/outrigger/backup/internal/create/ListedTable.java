@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.archive.ShardArchiveWriter;
+import dev.outrigger.backup.internal.host.DetachedSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -20,14 +20,16 @@ record ListedTable(TableName name, TableDescription description, List<ListedShar
      * @throws Exception if the host failed
      */
     static ListedTable of(TableName table, TableSnapshot snapshot, int parallelShards) throws Exception {
+        // The library's own snapshot has its list already.
+        int threads = snapshot instanceof DetachedSnapshot ? 0 : parallelShards;
         List<ListedShard> shards =
-                ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), parallelShards);
+                ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), threads);
         return new ListedTable(table, snapshot.description(), shards);
     }
 
     /** Estimates the length of the tars, in which empty files count too. */
     long tarBytes() {
-        return shards.stream().mapToLong(shard -> ShardArchiveWriter.tarBytes(shard.files())).sum();
+        return shards.stream().mapToLong(ShardBackup::tarBytes).sum();
     }
 
     long bytes() {

@@ -116,6 +116,10 @@ public final class ShardBackup {
         this.skipping = new TableSkipping(workers, listener::explained, table, backup, bases.isPresent());
     }
 
+    static long tarBytes(ListedShard shard) {
+        return ShardArchiveWriter.tarBytes(shard.files());
+    }
+
     /** Called first, by the thread of the job, since it may ask the host for its tables. */
     public void begin() throws IOException, InterruptedException {
         skipping.begin();

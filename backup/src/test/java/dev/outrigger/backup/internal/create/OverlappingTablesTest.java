@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.create;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
@@ -18,6 +19,7 @@ import dev.outrigger.backup.store.RequestRounds.Request;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +27,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -63,6 +67,27 @@ class OverlappingTablesTest {
         assertThat(host.openSnapshots.max).isLessThanOrEqualTo(kind == Kind.PAUSING ? 1 : 32);
         assertThat(host.openSnapshots.now).isZero();
         assertThat(host.callers).as("threads that take and close snapshots").hasSize(1);
+    }
+
+    @Test
+    void theSmallShardsOfAMemberWaitAtOnce(@TempDir Path spool) throws Exception {
+        SkippingNode node = new SkippingNode(new ImmutableTables(), spool);
+        IntStream.range(0, 32).forEach(shard -> node.tables.add("t", shard, "f" + shard, 10));
+        node.isMember = true;
+        node.parallelShards = 2;
+        node.store.allowParallelRequests(32);
+        AtomicInteger waiting = new AtomicInteger();
+        node.hook = new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) {
+                if (operation == Operation.COMMIT && name.startsWith("shard-")) {
+                    waiting.incrementAndGet();
+                    await().dontCatchUncaughtExceptions().until(() -> waiting.get() == 32);
+                }
+            }
+        };
+
+        assertThat(node.backUp()).hasSize(32);
     }
 
     private boolean isTransfer(Request request) {

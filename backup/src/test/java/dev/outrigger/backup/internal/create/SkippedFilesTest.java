@@ -61,6 +61,23 @@ class SkippedFilesTest {
     }
 
     @Test
+    void oneListingOfChangeRecordsServesAllTables() throws Exception {
+        tables.add("u", 0, "c", 5_000);
+        node.backUp();
+        List<String> listings = new ArrayList<>();
+        node.hook = new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) {
+                if (name.contains("~changed~")) {
+                    listings.add(name);
+                }
+            }
+        };
+        assertThat(node.backUp()).isEmpty();
+        assertThat(listings).hasSize(1);
+    }
+
+    @Test
     void filesThatAreNotDeclaredOrSharePiecesAreAlwaysRead() throws Exception {
         a.isDeclared = false;
         tables.add("own", PIECE_BYTES / 4);
