@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -43,9 +42,6 @@ final class LocalTable implements ShardBackup.Listener {
                         files.description(),
                         files.shards().stream().map(ListedShard::description).toList())
                 .encode();
-        Optional<SeriesBases> bases = attempt.snapshots()
-                .bases()
-                .get(attempt.repository(), request.token(), attempt.series(), attempt.context().nodeId());
         this.attempt = attempt;
         this.workers = workers;
         this.open = open;
@@ -54,7 +50,7 @@ final class LocalTable implements ShardBackup.Listener {
         this.wasRead = wasRead;
         this.backup = new TableBackup(files.name(), attempt);
         this.metadata = new Subtask<>(() -> backup.writeMetadata(document));
-        this.shards = new ShardBackup(workers, files.name(), request.id(), request.requestedAt(), bases, this);
+        this.shards = new ShardBackup(workers, files.name(), request.id(), request.requestedAt(), attempt.bases(), this);
     }
 
     ShardBackup shards() {

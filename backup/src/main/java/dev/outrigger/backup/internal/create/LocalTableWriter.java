@@ -33,6 +33,7 @@ public final class LocalTableWriter implements TableWriter {
 
     @Override
     public void begin(List<TableName> missing, AttemptContext attempt) throws IOException {
+        attempt.bases(); // The listing can take a minute, and a snapshot may keep its engine paused.
         attempt.snapshots().openTogether(missing, attempt.context());
         attempt.snapshots().listed().forEach(attempt.size()::add);
     }

@@ -244,7 +244,7 @@ public final class ShardBackup {
                     listener.shardRead();
                 }
             };
-            ArchiveSummary summary = run.write(target.base(), ShardArchiveWriter.tarBytes(target.files()), tar);
+            ArchiveSummary summary = run.write(target.base(), series.readable(), ShardArchiveWriter.tarBytes(target.files()), tar);
             files.finish(summary.sha256());
             Optional<String> damage = run.damageOfBase();
             if (damage.isPresent()) {

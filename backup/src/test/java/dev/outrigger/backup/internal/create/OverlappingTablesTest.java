@@ -47,7 +47,7 @@ class OverlappingTablesTest {
         "DETACHED, 64, 1, true, 16",
         "TOGETHER, 16, 4, false, 10",
         "TOGETHER, 16, 4, true, 16",
-        "PAUSING, 16, 1, true, 40"
+        "PAUSING, 16, 1, true, 26"
     })
     void manyShardsWaitAtOnceWhileFewAreRead(Kind kind, int tables, int shards, boolean incremental, int maxRounds)
             throws Exception {
