@@ -35,6 +35,8 @@ class SpooledPartsTest {
     /** Each reserves more than 2 of the 32 MiB. */
     private static final int SHARDS = 20;
 
+    private static final int NOISE_BYTES = 2 << 20;
+
     @TempDir
     Path directory;
 
@@ -79,7 +81,7 @@ class SpooledPartsTest {
                 IntStream.range(0, SHARDS)
                         .boxed()
                         .collect(Collectors.toMap(shard -> shard + "/noise.bin", shard -> "")));
-        byte[] noise = new byte[400_000];
+        byte[] noise = new byte[NOISE_BYTES];
         new Random(1).nextBytes(noise);
         System.arraycopy(MARKER.getBytes(UTF_8), 0, noise, noise.length / 2, MARKER.length());
         try (Stream<Path> files = Files.walk(directory)) {
@@ -96,7 +98,7 @@ class SpooledPartsTest {
                 Path file = Files.readSymbolicLink(link);
                 if (file.startsWith(directory.toRealPath())
                         && file.toString().contains(".part")
-                        && Files.size(link) > 400_000) {
+                        && Files.size(link) > NOISE_BYTES) {
                     parts.add(Files.readString(link, ISO_8859_1));
                 }
             }

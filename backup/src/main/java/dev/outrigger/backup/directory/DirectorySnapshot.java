@@ -81,7 +81,8 @@ record DirectorySnapshot(
             if (!table.staleFiles.isEmpty()) {
                 noteChangedFiles();
             }
-            table.guard.release(); // First, since NFS cannot delete a directory with a file that is open.
+            // First, since NFS cannot delete a directory with a file that is open.
+            table.guard.releaseFor(List.of(table));
         } finally {
             FileTree.delete(links);
             table.openSnapshots.decrementAndGet();

@@ -85,6 +85,13 @@ final class LockGuard {
         }
     }
 
+    /** Spares the look if all streams are of other tables that are being read, whose snapshots release them. */
+    synchronized void releaseFor(List<LiveTable> tables) throws IOException {
+        if (stillUsed > 0 || kept.stream().map(Kept::table).anyMatch(tables::contains)) {
+            release();
+        }
+    }
+
     /** Closes the streams on whose files the host has no lock, and is not about to take one. */
     synchronized void release() throws IOException {
         if (kept.isEmpty()) {

@@ -136,7 +136,7 @@ final class SnapshotGroup implements Closeable {
                 snapshots.put(table.name, new FailedSnapshot(e));
             }
         }
-        tables.get(0).guard.release(); // While the host still waits for its lock.
+        tables.get(0).guard.releaseFor(tables); // While the host still waits for its lock.
         return snapshots;
     }
 

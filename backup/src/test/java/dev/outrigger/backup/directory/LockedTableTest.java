@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.testing.NeedsUnix;
@@ -127,6 +128,22 @@ class LockedTableTest {
         }
         assertThat(isLockedForOthers(last)).isTrue();
         assertThat(descriptorsBelow(host.root.resolve(".outrigger/temporary"))).isOne();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aTableIsNotPausedToCloseTheFilesOfAnother() throws Exception {
+        TestHost host = new TestHost(directory.resolve("data"));
+        host.write("orders/app.db", "pages");
+        host.write("users/empty", "");
+        Path temporary = host.root.resolve(".outrigger/temporary");
+        try (DirectoryTables tables = host.start(step -> {});
+                TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
+            TestHost.read(snapshot);
+            tables.snapshot(new TableName("users")).orElseThrow().close();
+            assertThat(descriptorsBelow(temporary)).isOne();
+        }
+        assertThat(descriptorsBelow(temporary)).isZero();
     }
 
     @Test

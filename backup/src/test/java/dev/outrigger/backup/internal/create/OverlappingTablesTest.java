@@ -58,7 +58,6 @@ class OverlappingTablesTest {
         try (RequestRounds store = RequestRounds.at(host.store)) {
             assertThat(host.backUp("b2").status()).isEqualTo("completed");
 
-            System.out.println("ROUNDS " + kind + tables + "x" + shards + incremental + " " + store.rounds().stream().filter(round -> round.stream().anyMatch(this::isTransfer)).map(List::size).toList() + " all " + store.rounds().size() + " req " + store.requests().size());
             assertThat(store.rounds().stream().filter(round -> round.stream().anyMatch(this::isTransfer)))
                     .hasSizeLessThanOrEqualTo(maxRounds);
             assertThat(maxCommits(store)).isLessThanOrEqualTo(32);
