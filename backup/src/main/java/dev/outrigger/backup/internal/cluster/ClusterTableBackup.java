@@ -101,7 +101,8 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             }
 
             @Override
-            public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running) throws Exception {
+            public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running)
+                    throws Exception {
                 return Optional.of(new ClusterTableBackup(members, table, shards(members, table), attempt).write());
             }
         };

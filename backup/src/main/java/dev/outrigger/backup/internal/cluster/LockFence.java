@@ -53,10 +53,10 @@ final class LockFence {
                             + ". Give all members the same backup-recipients-file, and restart those that you change.");
         }
         Predicate<LockRecord> isOwn = found -> found.token().equals(request.token())
-                        && found.bootId().equals(request.attemptId())
-                        && found.recipients().equals(own)
-                        && found.series().equals(request.series())
-                        && found.tables().stream().anyMatch(this::namesRequestedFiles);
+                && found.bootId().equals(request.attemptId())
+                && found.recipients().equals(own)
+                && found.series().equals(request.series())
+                && found.tables().stream().anyMatch(this::namesRequestedFiles);
         if (!lock.stillMatches(repository, request.backup(), isOwn) && !matches(isOwn)) {
             throw new BackupConflictException(
                     "This member finds no lock file that lets it write table '" + request.table() + "' of backup '"

@@ -209,9 +209,7 @@ final class BackupLock {
             }
         }
         // Other tables check their names meanwhile.
-        if (found.get().shards().isEmpty()
-                && found.get().suffix().isEmpty()
-                && anyExists(entry(table, shards, ""))) {
+        if (found.get().shards().isEmpty() && found.get().suffix().isEmpty() && anyExists(entry(table, shards, ""))) {
             // The names of its archives could not be checked earlier.
             LockedTable unusable = found.get();
             synchronized (this) {
@@ -229,7 +227,10 @@ final class BackupLock {
 
     private synchronized void forget(LockedTable foreign) {
         lockRecord = lockRecord.with(
-                lockRecord.tables().stream().filter(other -> !other.equals(foreign)).toList(), lockRecord.completed());
+                lockRecord.tables().stream()
+                        .filter(other -> !other.equals(foreign))
+                        .toList(),
+                lockRecord.completed());
     }
 
     private synchronized LockedTable own(TableName table, List<Integer> shards, Optional<LockedTable> found)

@@ -70,7 +70,9 @@ public final class BackupSnapshots implements AutoCloseable {
     record OpenTable(TableSnapshot snapshot, ListedTable files, Instant takenAt, Map<Integer, ManifestShard> written) {
 
         List<ListedShard> missing() {
-            return files.shards().stream().filter(shard -> !written.containsKey(shard.id())).toList();
+            return files.shards().stream()
+                    .filter(shard -> !written.containsKey(shard.id()))
+                    .toList();
         }
     }
 
@@ -265,7 +267,9 @@ public final class BackupSnapshots implements AutoCloseable {
 
     /** Tells whether a table has an open snapshot that may keep its engine paused, or block the host's next one. */
     boolean mayHoldHost(TableName table) {
-        return find(table).filter(found -> !(found.snapshot() instanceof DetachedSnapshot)).isPresent();
+        return find(table)
+                .filter(found -> !(found.snapshot() instanceof DetachedSnapshot))
+                .isPresent();
     }
 
     /**

@@ -36,7 +36,8 @@ final class BackupTables {
     private final JobControl control;
     private final Map<TableName, ManifestTable> done = new HashMap<>();
 
-    // The failures that concern other tables too. No table begins until the running ones have ended, and these are handled.
+    // The failures that concern other tables too. No table begins until the running ones have ended, and these are
+    // handled.
     private final Map<TableName, StaleSnapshotException> stale = new LinkedHashMap<>();
     private final List<Unfit> unfit = new ArrayList<>();
 
@@ -106,7 +107,9 @@ final class BackupTables {
                 handle(table, 0, () -> writer.write(table, attempt, running));
             }
         }
-        for (Optional<RunningTables.Running> ended = running.awaitAny(); ended.isPresent(); ended = running.awaitAny()) {
+        for (Optional<RunningTables.Running> ended = running.awaitAny();
+                ended.isPresent();
+                ended = running.awaitAny()) {
             handle(ended.get());
         }
     }

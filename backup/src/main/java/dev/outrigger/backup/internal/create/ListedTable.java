@@ -22,8 +22,7 @@ record ListedTable(TableName name, TableDescription description, List<ListedShar
     static ListedTable of(TableName table, TableSnapshot snapshot, int parallelShards) throws Exception {
         // The library's own snapshot has its list already.
         int threads = snapshot instanceof DetachedSnapshot ? 0 : parallelShards;
-        List<ListedShard> shards =
-                ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), threads);
+        List<ListedShard> shards = ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), threads);
         return new ListedTable(table, snapshot.description(), shards);
     }
 

@@ -50,7 +50,8 @@ final class LocalTable implements ShardBackup.Listener {
         this.wasRead = wasRead;
         this.backup = new TableBackup(files.name(), attempt);
         this.metadata = new Subtask<>(() -> backup.writeMetadata(document));
-        this.shards = new ShardBackup(workers, files.name(), request.id(), request.requestedAt(), attempt.bases(), this);
+        this.shards =
+                new ShardBackup(workers, files.name(), request.id(), request.requestedAt(), attempt.bases(), this);
     }
 
     ShardBackup shards() {

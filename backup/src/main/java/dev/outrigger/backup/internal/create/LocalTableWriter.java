@@ -44,7 +44,8 @@ public final class LocalTableWriter implements TableWriter {
     }
 
     @Override
-    public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running) throws Exception {
+    public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running)
+            throws Exception {
         Optional<OpenTable> open =
                 CurrentJob.call(attempt.control(), () -> attempt.snapshots().open(table, attempt.context()));
         if (open.isEmpty()) {

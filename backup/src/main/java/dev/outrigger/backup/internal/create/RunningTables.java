@@ -104,8 +104,13 @@ public final class RunningTables implements AutoCloseable {
         ListedTable files = open.files();
         if (running.isEmpty()) {
             List<ListedShard> missing = open.missing();
-            attempt.control().phase("table " + files.name(), files.bytes(), files.shards().size());
-            attempt.control().remaining(missing.stream().mapToLong(ListedShard::bytes).sum(), missing.size());
+            attempt.control()
+                    .phase(
+                            "table " + files.name(),
+                            files.bytes(),
+                            files.shards().size());
+            attempt.control()
+                    .remaining(missing.stream().mapToLong(ListedShard::bytes).sum(), missing.size());
         } else {
             continuePhase(files.bytes(), files.shards().size());
         }
@@ -152,7 +157,8 @@ public final class RunningTables implements AutoCloseable {
     private boolean hasRoomFor(TableName next) {
         BackupSnapshots snapshots = attempt.snapshots();
         long bytes = running.stream().mapToLong(table -> table.bytes).sum();
-        if (bytes >= MAX_BYTES || running.stream().mapToInt(table -> table.shards).sum() >= maxShards) {
+        if (bytes >= MAX_BYTES
+                || running.stream().mapToInt(table -> table.shards).sum() >= maxShards) {
             return false;
         }
         Optional<OpenTable> open = snapshots.find(next);

@@ -43,6 +43,9 @@ public final class ShardBackup {
     /** zstd gives each of its workers this much, so they gain nothing for a shorter tar. */
     private static final long MIN_BYTES_FOR_WORKERS = 2 << 20;
 
+    /** Buffers grow in steps, and a node with small shards may have a small heap. */
+    private static final int COPIES_OF_ARCHIVE = 2;
+
     /** The pieces have a limit of their own, so an incremental shard holds only its lists. They count as this part of the tar. */
     private static final int TAR_PER_LISTS = 32;
 
@@ -94,7 +97,11 @@ public final class ShardBackup {
      * @param maxBytes the greatest length of its archive
      */
     private record Target(
-            ArchiveHeader header, List<ShardFile> files, long maxBytes, Optional<ManifestShard> base, ObjectName name) {}
+            ArchiveHeader header,
+            List<ShardFile> files,
+            long maxBytes,
+            Optional<ManifestShard> base,
+            ObjectName name) {}
 
     /** @param bases present if the backup is incremental */
     public ShardBackup(
@@ -172,7 +179,7 @@ public final class ShardBackup {
     private long heldBytes(Target target) {
         long baseBytes = target.base().map(base -> base.file().bytes()).orElse(0L);
         return bases.isEmpty()
-                ? target.maxBytes()
+                ? target.maxBytes() * COPIES_OF_ARCHIVE
                 : Math.max(target.maxBytes() / TAR_PER_LISTS, baseBytes * COPIES_OF_BASE);
     }
 
@@ -244,7 +251,8 @@ public final class ShardBackup {
                     listener.shardRead();
                 }
             };
-            ArchiveSummary summary = run.write(target.base(), series.readable(), ShardArchiveWriter.tarBytes(target.files()), tar);
+            ArchiveSummary summary =
+                    run.write(target.base(), series.readable(), ShardArchiveWriter.tarBytes(target.files()), tar);
             files.finish(summary.sha256());
             Optional<String> damage = run.damageOfBase();
             if (damage.isPresent()) {

@@ -40,7 +40,8 @@ public final class PieceWorkers implements AutoCloseable {
         this.memory = limits.readAhead()
                 .lend(Math.min(ChunkPool.CHUNK_BYTES, pieceBytes), (long) shards * PIECES_PER_SHARD * pieceBytes);
         this.compressors = DaemonThreadPool.of("compress", shards);
-        this.requests = DaemonThreadPool.of("pieces", Math.min(limits.requests(), Math.max(smallRequests, shards * REQUESTS_PER_SHARD)));
+        this.requests = DaemonThreadPool.of(
+                "pieces", Math.min(limits.requests(), Math.max(smallRequests, shards * REQUESTS_PER_SHARD)));
         this.reuseLimit = context.pieces().reuseLimit().get();
         this.window = new SendWindow(limits.timeout());
     }

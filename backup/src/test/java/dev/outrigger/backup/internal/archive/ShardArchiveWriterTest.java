@@ -120,8 +120,10 @@ class ShardArchiveWriterTest {
 
         for (int workers : new int[] {0, 2}) {
             TestArchive archive = TestArchive.of(new Compression(1, workers), files.toArray(ShardFile[]::new));
-            assertThat(archive.expected().bytes()).isLessThanOrEqualTo(ShardArchiveWriter.maxBytes(TestArchive.HEADER, files));
-            assertThat(archive.expected().rawBytes()).isLessThanOrEqualTo(ShardArchiveWriter.maxBytes(TestArchive.HEADER, files));
+            assertThat(archive.expected().bytes())
+                    .isLessThanOrEqualTo(ShardArchiveWriter.maxBytes(TestArchive.HEADER, files));
+            assertThat(archive.expected().rawBytes())
+                    .isLessThanOrEqualTo(ShardArchiveWriter.maxBytes(TestArchive.HEADER, files));
         }
     }
 

@@ -92,12 +92,15 @@ class OverlappingTablesTest {
     private boolean isTransfer(Request request) {
         return request.operation() == Operation.COMMIT
                 || (request.operation() == Operation.READ && request.name().matches("shard-.*-b1.*"))
-                || (request.operation() == Operation.PUT_IF_ABSENT && request.name().matches("t1.*|pieces/.*zst"));
+                || (request.operation() == Operation.PUT_IF_ABSENT
+                        && request.name().matches("t1.*|pieces/.*zst"));
     }
 
     private static long maxCommits(RequestRounds store) {
         return store.rounds().stream()
-                .mapToLong(round -> round.stream().filter(request -> request.operation() == Operation.COMMIT).count())
+                .mapToLong(round -> round.stream()
+                        .filter(request -> request.operation() == Operation.COMMIT)
+                        .count())
                 .max()
                 .orElseThrow();
     }
@@ -129,7 +132,8 @@ class OverlappingTablesTest {
         SmallTables host = new SmallTables(Kind.DETACHED, 4, 1);
 
         try (RequestRounds store = RequestRounds.at(host.store);
-                BackupSnapshots kept = new BackupSnapshots(new SnapshotSpace(() -> freeBytes, () -> 0).newShare(() -> {}))) {
+                BackupSnapshots kept =
+                        new BackupSnapshots(new SnapshotSpace(() -> freeBytes, () -> 0).newShare(() -> {}))) {
             assertThat(host.backUp("b1", kept).status()).as("%s", store).isEqualTo("completed");
         }
         assertThat(host.openSnapshots.max).isEqualTo(snapshots);

@@ -89,7 +89,9 @@ final class SmallTables implements BackupSource {
 
     SmallTables(Kind kind, int tables, int shards) {
         this.kind = kind;
-        this.names = IntStream.range(0, tables).mapToObj(i -> new TableName("t" + (100 + i))).toList();
+        this.names = IntStream.range(0, tables)
+                .mapToObj(i -> new TableName("t" + (100 + i)))
+                .toList();
         this.shards = shards;
         this.context = new BackupContext(
                 "n1",
@@ -103,7 +105,8 @@ final class SmallTables implements BackupSource {
                 InstantSource.system(),
                 new ManualTicker(Duration.ZERO),
                 new Random(1),
-                new PieceSettings((at, rule) -> isIncremental ? 10 : 0, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
+                new PieceSettings(
+                        (at, rule) -> isIncremental ? 10 : 0, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
                 LibraryNames::unchanged,
                 new KnownFiles(),
                 Ownership.OF_ALL);
@@ -151,7 +154,8 @@ final class SmallTables implements BackupSource {
     public Map<TableName, TableSnapshot> snapshots(List<TableName> tables) {
         return tables.stream()
                 .filter(table -> kind == Kind.TOGETHER)
-                .collect(Collectors.toMap(table -> table, table -> snapshot(table).orElseThrow()));
+                .collect(Collectors.toMap(
+                        table -> table, table -> snapshot(table).orElseThrow()));
     }
 
     private class Snapshot implements TableSnapshot {
