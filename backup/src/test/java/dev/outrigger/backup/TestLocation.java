@@ -1,5 +1,7 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.repository.KnownTombstones;
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +30,6 @@ import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.verify.Verification;
 import dev.outrigger.backup.spi.TableName;
@@ -67,7 +68,7 @@ public final class TestLocation {
     public final TestTables tables;
     private final ManifestSigner signer;
     private final Encryption encryption;
-    private final VersionMap tombstones = new VersionMap();
+    private final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
     private int backups;
 
     /** Makes later backups incremental, if it is set. */
@@ -190,11 +191,11 @@ public final class TestLocation {
     }
 
     public GarbageCollection garbageCollection(MemoryStore through, String... running) {
-        return new GarbageCollection(context(), repository(through), tombstones, jobs(running), new RecordingControl());
+        return new GarbageCollection(context(), repository(through).knowing(tombstones), jobs(running), new RecordingControl());
     }
 
     public GarbageCollection dryCollection() {
-        return new GarbageCollection(context(), repository(store).dryRun(), tombstones, jobs(), new RecordingControl());
+        return new GarbageCollection(context(), repository(store).dryRun().knowing(tombstones), jobs(), new RecordingControl());
     }
 
     /** Returns a store that does not return an object, though it exists, until somebody replaces it. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
@@ -12,7 +13,6 @@ import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.Product;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.naming.LibraryNames;
@@ -33,7 +33,7 @@ final class SimulatedNode {
     final SimulatedWriter writer;
     final SimulatedClock clock;
     final CatalogCache cache = new CatalogCache();
-    final VersionMap tombstones = new VersionMap();
+    final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
     private final Simulation simulation;
     private final RandomGenerator names;
     private final Map<String, WriterState> jobs = new HashMap<>();

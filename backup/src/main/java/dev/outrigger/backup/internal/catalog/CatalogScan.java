@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.catalog;
 
-import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -36,11 +35,11 @@ import java.util.function.Predicate;
  */
 final class CatalogScan implements BackupRepository.Visitor {
 
-    private static final int PARALLEL_READS = 4;
-    private static final int BATCH = 100;
+    private static final int BATCH = 128;
     private static final Comparator<Found> ORDER = Comparator.comparing(Found::position);
 
     private final BackupRepository repository;
+    private final ListedManifests reader;
     private final String location;
     private final CatalogCache cache;
     private final Observer retention;
@@ -68,6 +67,7 @@ final class CatalogScan implements BackupRepository.Visitor {
             Predicate<CatalogPosition> wanted,
             int limit) {
         this.repository = repository;
+        this.reader = repository.listedManifests();
         this.location = repository.location().toString();
         this.cache = cache;
         this.retention = retention;
@@ -101,7 +101,12 @@ final class CatalogScan implements BackupRepository.Visitor {
             StoredObject manifest,
             VersionMap.Key key,
             List<MarkerName> restores,
-            List<VerificationName> results) {}
+            List<VerificationName> results) {
+
+        ListedManifests.Entry entry() {
+            return ListedManifests.Entry.of(id, manifest);
+        }
+    }
 
     /** @param content empty while only the position is known */
     record Found(Listed listed, CatalogPosition position, Optional<CachedBackup> content) {
@@ -202,7 +207,8 @@ final class CatalogScan implements BackupRepository.Visitor {
 
     private void add(Listed listed) throws IOException {
         Optional<Instant> timestamp = cache.timestamp(listed.key());
-        if (timestamp.equals(Optional.of(CatalogCache.TOMBSTONE))) {
+        if (timestamp.equals(Optional.of(CatalogCache.TOMBSTONE))
+ || (timestamp.isEmpty() && reader.isKnownTombstone(listed.entry()))) {
             return;
         }
         manifests++;
@@ -248,10 +254,7 @@ final class CatalogScan implements BackupRepository.Visitor {
 
     /** Leaves out tombstones. */
     private List<Found> read(List<Listed> backups) throws IOException {
-        List<Callable<Optional<Found>>> work = new ArrayList<>();
-        backups.forEach(listed -> work.add(() -> read(listed)));
-        return new ShardThreads("list", PARALLEL_READS)
-                .runIo(work).stream().flatMap(Optional::stream).toList();
+        return reader.map(backups, Listed::entry, this::read).stream().flatMap(Optional::stream).toList();
     }
 
     private Optional<Found> read(Listed listed) throws IOException {
@@ -259,7 +262,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         Optional<Instant> lockedUntil;
         Optional<Instant> storedAt;
         try {
-            manifest = repository.manifests().read(listed.id());
+            manifest = reader.read(listed.entry());
             lockedUntil = manifest.isPresent() ? repository.lockedUntil(manifest.get()) : Optional.empty();
             storedAt = manifest.filter(retention::dependsOnStoredTime).isPresent()
                     ? repository.modifiedAt(new ManifestName(listed.id()))

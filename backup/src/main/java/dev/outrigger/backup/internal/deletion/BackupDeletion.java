@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.deletion;
 
+import java.util.stream.Collectors;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
@@ -96,21 +98,25 @@ public final class BackupDeletion {
             throws IOException {
         List<BackupId> deleted = new ArrayList<>();
         Map<BackupId, BackupMarker> deletions = new LinkedHashMap<>();
-        for (BackupId id : ids) {
-            try {
-                if (exists(id)) {
-                    deletions.put(id, newMarker(id, by));
-                    markers.write(deletions.get(id));
-                } else {
-                    deleted.add(id);
+        ListedManifests manifests = repository.listedManifests();
+        manifests.forEachBatch(manifests.list(ids), JobControl.NONE, batch -> {
+            for (ListedManifests.Result read : batch) {
+                try {
+                    if (read.manifest().filter(found -> found.status().isBackup()).isPresent() || exists(read.id())) {
+                        deletions.put(read.id(), newMarker(read.id(), by));
+                    } else {
+                        deleted.add(read.id());
+                    }
+                } catch (RejectedRequestException e) {
+                    rejected.accept(read.id(), String.valueOf(e.getMessage()));
                 }
-            } catch (RejectedRequestException e) {
-                rejected.accept(id, String.valueOf(e.getMessage()));
             }
-        }
+        });
+        repository.requests().forEach(deletions.values(), markers::write);
         Map<BackupId, List<BackupMarker>> restores = markers.restores(deletions.keySet());
         Function<BackupId, Check> checks =
                 backups.isEmpty() ? id -> Check.NONE : checks(backups.get(), deletions.keySet());
+        // One after another, so that an interruption leaves no gap among the backups.
         for (BackupMarker marker : deletions.values()) {
             BackupId id = marker.name().id();
             try {
@@ -160,7 +166,7 @@ public final class BackupDeletion {
             manifest = Optional.of(repository.commitOf(id, context).tombstone(ManifestStatus.DELETING));
         }
         if (manifest.isPresent()) {
-            report.removeFiles(manifest.get());
+            report.removeFiles(List.of(manifest.get()));
             report.deleted(id);
         }
         return report.finish(0);
@@ -228,44 +234,43 @@ public final class BackupDeletion {
             throws IOException {
         RemovalReport report = new RemovalReport(context, repository, control, reading);
         series.ifPresent(report::alsoSweep);
+        ListedManifests manifests = repository.listedManifests();
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
             Map<BackupId, Optional<Deletion>> withoutFiles = new LinkedHashMap<>();
-            for (BackupId id : ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE))) {
-                removeFiles(id, control, report).ifPresent(tombstone -> withoutFiles.put(id, tombstone.deletion()));
-            }
+            List<BackupId> next = ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE));
+            manifests.forEachBatch(manifests.list(next), control, batch -> removeFiles(batch, control, report)
+                    .forEach(tombstone -> withoutFiles.put(tombstone.id(), tombstone.deletion())));
             report.sweepEarly(); // While the tombstones still tell the next attempt their series.
             finish(withoutFiles, report);
         }
         return report.finish(0);
     }
 
-    /** Returns the tombstone if the backup is deleted, and its files are removed now. */
-    private Optional<Manifest> removeFiles(BackupId id, JobControl control, RemovalReport report) throws IOException {
-        try {
-            Optional<Manifest> tombstone = repository
-                    .manifests()
-                    .readOrMalformed(id)
-                    .filter(manifest -> manifest.status() == ManifestStatus.DELETING);
-            if (tombstone.isPresent()) {
-                control.phase("removing " + id.clientId(), tombstone.get().fileBytes(), 0);
-                report.removeFiles(tombstone.get());
-            }
-            return tombstone;
-        } catch (BadManifestException e) {
-            report.leftAlone(id, String.valueOf(e.getMessage()));
-            return Optional.empty();
+    /** Returns the tombstones of the backups that are deleted, and whose files are removed now. */
+    private static List<Manifest> removeFiles(List<ListedManifests.Result> batch, JobControl control, RemovalReport report) throws IOException {
+        List<Manifest> tombstones = batch.stream()
+                .flatMap(read -> report.readable(read).stream())
+                .filter(manifest -> manifest.status() == ManifestStatus.DELETING)
+                .toList();
+        if (!tombstones.isEmpty()) {
+            String what = tombstones.size() == 1 ? tombstones.get(0).id().clientId() : tombstones.size() + " backups";
+            control.phase("removing " + what, tombstones.stream().mapToLong(Manifest::fileBytes).sum(), 0);
+            report.removeFiles(tombstones);
         }
+        return tombstones;
     }
 
     /** Removes the verification results and markers of deleted backups without files, and then the lists of their files. */
     void finish(Map<BackupId, Optional<Deletion>> withoutFiles, RemovalReport report) throws IOException {
         Records records = repository.records();
-        records.remove(records.list(BackupRecordName.class, Set.copyOf(withoutFiles.keySet())));
-        for (Map.Entry<BackupId, Optional<Deletion>> backup : withoutFiles.entrySet()) {
+        Map<BackupId, List<BackupRecordName>> names = records.list(BackupRecordName.class, Set.copyOf(withoutFiles.keySet())).stream()
+                .collect(Collectors.groupingBy(BackupRecordName::id));
+        repository.requests().forEach(withoutFiles.entrySet(), backup -> {
             BackupId id = backup.getKey();
+            records.remove(names.getOrDefault(id, List.of()));
             repository.commitOf(id, context).finishDeletion(backup.getValue());
             log.finished(id, backup.getValue());
-            report.deleted(id);
-        }
+        });
+        withoutFiles.keySet().forEach(report::deleted);
     }
 }

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.deletion;
 
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.retention.KnownSummaries;
+import java.util.HashMap;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
@@ -8,11 +11,9 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
-import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.retention.BackupTotals;
 import dev.outrigger.backup.internal.retention.KeepSettings;
 import dev.outrigger.backup.internal.retention.Retention;
@@ -51,11 +52,18 @@ public final class BackupExpiration {
     private final BackupRepository repository;
     private final JobControl control;
     private final BackupTotals remaining = new BackupTotals();
-    private Optional<SeriesId> newestSeries = Optional.empty();
+    private final KnownSummaries remembered;
+    private Optional<SeriesFile.Member> newestMember = Optional.empty();
     private Optional<String> skipped = Optional.empty();
     private boolean foundForeign;
 
     public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
+        this(context, repository, control, new KnownSummaries());
+    }
+
+    /** @param remembered saves the reading of manifests as long as the rule deletes nothing */
+    public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control, KnownSummaries remembered) {
+        this.remembered = remembered;
         this.context = context;
         this.repository = repository;
         this.control = control;
@@ -95,12 +103,18 @@ public final class BackupExpiration {
     }
 
     private List<BackupId> apply(RuleReader reader) throws IOException {
-        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer());
+        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer(), remembered);
         List<WriterBackup> backups;
         Optional<RetentionRule> rule;
+        boolean deletes;
         try {
-            backups = writerBackups.readFor(reader.read());
-            // Again, so that a paused process applies no old record to newer backups. A calendar that is new finds no
+            rule = reader.read();
+            backups = writerBackups.readFor(rule);
+            deletes = !expired(rule, backups).isEmpty() || writerBackups.hasExpiredHold();
+            if (deletes) {
+                backups = writerBackups.readAfresh();
+            }
+            // Again, so that a paused process applies no old record to newer backups. A calendar or an age that is new finds no
             // dates, and keeps all.
             rule = reader.read();
         } catch (UnreadableKeepRecordException e) {
@@ -114,12 +128,14 @@ public final class BackupExpiration {
             throw e;
         }
         foundForeign = backups.stream().anyMatch(WriterBackup::isForeign);
-        newestSeries = writerBackups.newestSeries();
+        newestMember = writerBackups.newestMember();
         writerBackups.removeUnusedEntries();
-        writerBackups.removeExpiredHolds();
+        if (deletes) {
+ writerBackups.removeExpiredHolds();
+}
         writerBackups.removeUnusedDeclarations(Set.of());
         List<BackupId> deleted = delete(
-                expired(rule, backups),
+                deletes ? expired(rule, backups) : List.of(),
                 Optional.of(writerBackups),
                 rule.map(DeletionReasons::of).orElse(""));
         backups.stream()
@@ -128,9 +144,9 @@ public final class BackupExpiration {
         return deleted;
     }
 
-    /** Returns the series of the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
-    public Optional<SeriesId> newestSeries() {
-        return newestSeries;
+    /** Returns the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
+    public Optional<SeriesFile.Member> newestMember() {
+        return newestMember;
     }
 
     /** Tells whether the rule has met a backup that the node's present data has neither made nor adopted. */
@@ -175,9 +191,10 @@ public final class BackupExpiration {
         }
         Map<BackupId, String> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
         List<BackupId> selected = new ArrayList<>();
-        for (WriterBackup backup : newestFirst) {
-            control.throwIfStopped();
-            if (isSelected(backup, selection)) {
+        List<Boolean> matches = repository.requests().map(newestFirst, backup -> isSelected(backup, selection));
+        for (int i = 0; i < newestFirst.size(); i++) {
+            WriterBackup backup = newestFirst.get(i);
+            if (matches.get(i)) {
                 Optional<String> lastCopy = Optional.ofNullable(lastCopies.get(backup.id()));
                 lastCopy.ifPresent(reason -> control.log("backup " + backup.id() + " stays: " + reason));
                 if (lastCopy.isEmpty()) {
@@ -197,16 +214,17 @@ public final class BackupExpiration {
     /** Removes deleted backups from the index, which their writer does not do any more. The last one stays, in case the writer returns. */
     private void removeEntries(WriterName writer, List<WriterBackup> newestFirst, Set<BackupId> deleted)
             throws IOException {
-        WriterIndex index = repository.index();
-        for (WriterBackup backup : newestFirst.stream().skip(1).toList()) {
-            if (deleted.contains(backup.id())) {
-                index.remove(new IndexEntry(writer.encoded(), backup.sequence(), backup.id()));
-            }
-        }
+        List<IndexEntry> entries = newestFirst.stream()
+                .skip(1)
+                .filter(backup -> deleted.contains(backup.id()))
+                .map(backup -> new IndexEntry(writer.encoded(), backup.sequence(), backup.id()))
+                .toList();
+        repository.requests().forEach(entries, repository.index()::remove);
     }
 
     /** Compares with the time at which the store received the manifest. The clock of this node does not matter. */
     private boolean isSelected(WriterBackup backup, BackupSelection selection) throws IOException {
+        control.throwIfStopped();
         if (backup.sequence() >= selection.end()
                 || (selection.rule().isPresent() && !selection.rule().equals(backup.rule()))) {
             return false;
@@ -240,19 +258,20 @@ public final class BackupExpiration {
     }
 
     /** Returns the oldest first, so that an interruption leaves no gap. */
-    private List<BackupId> expired(Optional<RetentionRule> rule, List<WriterBackup> backups) throws IOException {
+    private List<BackupId> expired(Optional<RetentionRule> rule, List<WriterBackup> backups) {
         Map<BackupId, RetentionDecision> decisions =
                 Retention.decide(rule, backups, context.names().get(), repository.location());
         List<BackupId> expired = new ArrayList<>();
-        Optional<BackupId> newest = backups.stream()
+        Map<BackupId, Instant> stored = new HashMap<>();
+        backups.forEach(backup -> backup.times().stored().ifPresent(time -> stored.put(backup.id(), time)));
+        Optional<Instant> latest = backups.stream()
                 .filter(backup -> !backup.isForeign())
                 .min(WriterBackup.NEWEST_FIRST)
-                .map(WriterBackup::id);
+                .flatMap(backup -> backup.times().stored());
         for (Map.Entry<BackupId, RetentionDecision> decision : decisions.entrySet()) {
             if (decision.getValue() instanceof Delete delete
                     && isOldEnough(
-                            decision.getKey(),
-                            newest.orElseThrow(),
+                            Optional.ofNullable(stored.get(decision.getKey())), latest,
                             delete.rule().minAge())) {
                 expired.add(decision.getKey());
             }
@@ -262,12 +281,10 @@ public final class BackupExpiration {
     }
 
     /** Compares the times at which the store received two manifests. The clock of this node does not matter. */
-    private boolean isOldEnough(BackupId id, BackupId newest, Optional<Duration> minAge) throws IOException {
+    private static boolean isOldEnough(Optional<Instant> written, Optional<Instant> latest, Optional<Duration> minAge) {
         if (minAge.isEmpty()) {
             return true;
         }
-        Optional<Instant> written = repository.modifiedAt(new ManifestName(id));
-        Optional<Instant> latest = repository.modifiedAt(new ManifestName(newest));
         return written.isPresent()
                 && latest.isPresent()
                 && Duration.between(written.get(), latest.get()).compareTo(minAge.get()) >= 0;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.deletion;
 
+import dev.outrigger.backup.internal.repository.ListedManifests;
+import java.util.ArrayList;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
@@ -18,7 +20,6 @@ import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileOwners;
 import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.retention.BackupTotals;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.store.StoredObject;
@@ -51,26 +52,20 @@ public final class GarbageCollection {
 
     private final BackupContext context;
     private final BackupRepository repository;
-    private final String location;
-    private final VersionMap tombstones;
+    private final ListedManifests manifests;
     private final Function<String, WriterState> jobs;
     private final JobControl control;
     private final BackupTotals totals = new BackupTotals();
 
-    /**
-     * @param tombstones those that collections have read and signed; they are not read again, unless a file of their backup is found
-     * @param jobs tells the state of a job of this node
-     */
+    /** @param jobs tells the state of a job of this node */
     public GarbageCollection(
             BackupContext context,
             BackupRepository repository,
-            VersionMap tombstones,
             Function<String, WriterState> jobs,
             JobControl control) {
         this.context = context;
         this.repository = repository;
-        this.location = repository.location().toString();
-        this.tombstones = tombstones;
+        this.manifests = repository.listedManifests();
         this.jobs = jobs;
         this.control = control;
     }
@@ -150,6 +145,7 @@ public final class GarbageCollection {
         private final Set<BackupId> locked = new HashSet<>();
         private final BackupDeletion deletion = new BackupDeletion(context, repository);
         private final Map<BackupId, Optional<Deletion>> withoutFiles = new LinkedHashMap<>();
+        private final List<ListedManifests.Entry> unread = new ArrayList<>();
         private long orphans;
 
         Run(Optional<BackupId> givenUp, Set<BackupId> expired, ListReading reading) {
@@ -160,8 +156,10 @@ public final class GarbageCollection {
 
         GcResult result() throws IOException {
             repository.forEach(this::collect);
+            collectUnread();
             finishDeletions();
             repository.forEach(this::removeLeftover);
+            report.files().finishOwnerless();
             report.files().collectUnfinished(owners);
             report.sweepAll();
             return report.finish(orphans);
@@ -172,34 +170,37 @@ public final class GarbageCollection {
             control.throwIfStopped();
             if (file instanceof LockName lock) {
                 locked.add(lock.id());
-                collect(lock.id(), repository.locks().readOrMalformed(lock.id()));
+                collectLocked(lock.id(), repository.locks().readOrMalformed(lock.id()));
             } else if (file instanceof ManifestName manifest && !locked.contains(manifest.id())) {
-                VersionMap.Key version = VersionMap.Key.of(location, object);
-                if (tombstones.get(version).isPresent()) {
-                    owners.add(manifest.id());
-                } else if (collect(manifest.id(), Optional.empty()) && !repository.isDryRun()) {
-                    tombstones.put(version, 0);
+                owners.add(manifest.id());
+                ListedManifests.Entry entry = ListedManifests.Entry.of(manifest.id(), object);
+                if (!manifests.isKnownTombstone(entry)) {
+                    unread.add(entry);
+                }
+                if (unread.size() == BackupDeletion.MAX_AT_ONCE) {
+                    collectUnread();
                 }
             }
         }
 
-        /** Returns whether the backup has a tombstone that does not change any more. */
-        private boolean collect(BackupId id, Optional<StoredLock> lock) throws IOException {
+        private void collectUnread() throws IOException {
+            manifests.forEachBatch(unread, control, batch -> collect(batch.stream()
+                    .filter(read -> !manifests.isKnownTombstone(read.entry()))
+                    .flatMap(read -> report.readable(read).stream())
+                    .toList()));
+            unread.clear();
+        }
+
+        private void collectLocked(BackupId id, Optional<StoredLock> lock) throws IOException {
             owners.add(id);
             try {
                 Optional<Manifest> decided = decide(id, lock);
-                if (decided.isPresent()) {
-                    collect(decided.get(), lock);
+                if (decided.isPresent() && lock.isPresent()) {
+                    report.files().collectUnused(lock.get(), decided.get()).forEach(owners::addRemoved);
                 }
-                boolean isFinal =
-                        decided.filter(found -> found.status().isFinal()).isPresent();
-                if (isFinal) {
-                    repository.commitOf(id, context).signTombstone(); // It stays for ever.
-                }
-                return isFinal;
+                collect(decided.stream().toList());
             } catch (BadManifestException e) {
                 report.leftAlone(id, String.valueOf(e.getMessage()));
-                return false;
             }
         }
 
@@ -221,22 +222,20 @@ public final class GarbageCollection {
             return Optional.of(tombstone);
         }
 
-        private void collect(Manifest decided, Optional<StoredLock> lock) throws IOException {
-            owners.add(decided);
-            if (decided.status().isBackup()) {
-                totals.add(decided);
+        private void collect(List<Manifest> decided) throws IOException {
+            decided.forEach(owners::add);
+            decided.stream().filter(manifest -> manifest.status().isBackup()).forEach(totals::add);
+            List<Manifest> deleted = decided.stream()
+                    .filter(manifest -> manifest.status() == ManifestStatus.DELETING
+                            || (repository.isDryRun() && expired.contains(manifest.id())))
+                    .toList();
+            report.removeFiles(deleted);
+            deleted.forEach(tombstone -> withoutFiles.put(tombstone.id(), tombstone.deletion()));
+            if (withoutFiles.size() >= BackupDeletion.MAX_AT_ONCE) {
+                finishDeletions();
             }
-            if (lock.isPresent()) {
-                report.files().collectUnused(lock.get(), decided).forEach(owners::addRemoved);
-            }
-            if ((repository.isDryRun() && expired.contains(decided.id()))
-                    || decided.status() == ManifestStatus.DELETING) {
-                report.removeFiles(decided);
-                withoutFiles.put(decided.id(), decided.deletion());
-                if (withoutFiles.size() == BackupDeletion.MAX_AT_ONCE) {
-                    finishDeletions();
-                }
-            }
+            List<Manifest> forEver = decided.stream().filter(manifest -> manifest.status().isFinal()).toList();
+            repository.requests().forEach(forEver, tombstone -> repository.commitOf(tombstone.id(), context).signTombstone());
         }
 
         private void finishDeletions() throws IOException {

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.deletion;
 
+import dev.outrigger.backup.internal.repository.ListedManifests;
+import java.util.Optional;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -63,13 +65,21 @@ final class RemovalReport {
         leftAlone.add(id);
     }
 
-    /** Removes the files of a deleted backup. */
-    void removeFiles(Manifest tombstone) throws IOException {
-        files.collectDeleted(tombstone, reason -> leftAlone(tombstone.id(), reason));
-        tombstone.series().ifPresent(unswept::add);
-        if (tombstone.tables().isEmpty()) { // The manifest was unreadable, so its series is unknown.
-            sweepsAll = true;
+    /** Removes the files of deleted backups. */
+    void removeFiles(List<Manifest> tombstones) throws IOException {
+        files.collectDeleted(tombstones, this::leftAlone);
+        for (Manifest tombstone : tombstones) {
+            tombstone.series().ifPresent(unswept::add);
+            if (tombstone.tables().isEmpty()) { // The manifest was unreadable, so its series is unknown.
+                sweepsAll = true;
+            }
         }
+    }
+
+    /** Returns the manifest or tombstone that was read. If it is unreadable, records that the files of its backup stay. */
+    Optional<Manifest> readable(ListedManifests.Result read) {
+        read.refusal().ifPresent(refusal -> leftAlone(read.id(), String.valueOf(refusal.getMessage())));
+        return read.manifest();
     }
 
     void alsoSweep(SeriesId series) {

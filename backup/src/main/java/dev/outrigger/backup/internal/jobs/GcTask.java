@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.jobs;
 
+import dev.outrigger.backup.internal.names.SeriesFile;
+import java.util.Map;
+import dev.outrigger.backup.internal.series.PieceCount;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
@@ -60,22 +64,22 @@ public final class GcTask extends MaintenanceTask {
             // Until this job has ended, the next one is a whole collection: it removes what this one leaves.
             lastCollection = maintenance.lastCollections.remove(request.location());
         }
-        BackupExpiration expiration = new BackupExpiration(context, repository, control);
+        Optional<Long> recent = Optional.ofNullable(lastCollection)
+                .filter(last -> request instanceof MaintenanceRequest.AfterBackup
+                        && services.nanoTime().getAsLong() - last < INTERVAL.toNanos());
+        if (recent.isEmpty()) {
+            summary.ownBackups().forget();
+        }
+        BackupExpiration expiration = new BackupExpiration(context, repository, control, summary.ownBackups());
         List<BackupId> expired = selection.isPresent() ? expiration.run(selection.get()) : expire(expiration);
         if (expiration.foundForeign() && !request.dryRun()) {
             services.replacement().foundForeign(repository);
         }
         GcResult collected;
-        if (request instanceof MaintenanceRequest.AfterBackup
-                && expiration.skipped().isEmpty()
-                && lastCollection != null
-                && services.nanoTime().getAsLong() - lastCollection < INTERVAL.toNanos()) {
+        if (recent.isPresent() && expiration.skipped().isEmpty()) {
             summary.recordBackups(context.writer(), expiration.remaining());
-            ListReading reading = maintenance.sweeps.afterBackup(request.location(), context.writer());
-            collected = new BackupDeletion(context, repository)
-                    .finish(expired, expiration.newestSeries(), reading, control);
-            summary.recordPieces(collected.pieceBytes());
-            maintenance.lastCollections.put(request.location(), lastCollection);
+            collected = finishOwn(expired, expiration.newestMember(), repository);
+            maintenance.lastCollections.put(request.location(), recent.get());
         } else {
             collected = collect(expired, repository);
         }
@@ -89,6 +93,20 @@ public final class GcTask extends MaintenanceTask {
                     expiration.skipped().filter(any -> rule.isPresent()).or(this::suspensionWarning));
             writeExpired(json, expired, rule);
         });
+    }
+
+    /** Sweeps only if a backup has expired, or the newest one has left pieces. Other space can wait for a day. */
+    private GcResult finishOwn(List<BackupId> expired, Optional<SeriesFile.Member> newest, BackupRepository repository) throws IOException {
+        Optional<SeriesId> toSweep = newest.map(SeriesFile.Member::series);
+        if (expired.isEmpty() && newest.isPresent()) {
+            PieceCount count = PieceCount.of(repository, newest.get());
+            summary.recordPieces(Map.of(newest.get().series(), count.bytes()));
+            toSweep = toSweep.filter(any -> count.needsSweep());
+        }
+        ListReading reading = maintenance.sweeps.afterBackup(request.location(), context.writer());
+        GcResult collected = new BackupDeletion(context, repository).finish(expired, toSweep, reading, control);
+        summary.recordPieces(collected.pieceBytes());
+        return collected;
     }
 
     private List<BackupId> expire(BackupExpiration expiration) throws IOException {

@@ -24,7 +24,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.restore.RehearsalSpace;
 import dev.outrigger.backup.internal.restore.RestorePlanner;
 import dev.outrigger.backup.internal.retention.RetentionRule;
@@ -56,7 +55,6 @@ public final class MaintenanceService {
     private final RestoreService restores;
     private final RehearsalSpace rehearsalSpace;
     private final CatalogCache cache = new CatalogCache();
-    private final VersionMap collectedTombstones = new VersionMap();
 
     /** @param rehearsedHere tells which shards this node rehearses */
     public MaintenanceService(JobServices services, RestoreService restores, RestorePlanner.LocalShards rehearsedHere) {
@@ -243,7 +241,7 @@ public final class MaintenanceService {
     }
 
     GarbageCollection collection(BackupRepository repository, JobControl control) {
-        return new GarbageCollection(services.backup(), repository, collectedTombstones, this::writerState, control);
+        return new GarbageCollection(services.backup(), repository, this::writerState, control);
     }
 
     MarkerCleanup markerCleanup(BackupRepository repository, JobControl control) {
@@ -255,7 +253,7 @@ public final class MaintenanceService {
         submitOnce(new MaintenanceRequest.Routine(location).encode());
     }
 
-    /** Submits a job that applies the retention rule of a location and sweeps the backup's series, if there is either and none is pending. */
+    /** Submits a job that applies the retention rule of a location and looks at the backup's series, if there is either and none is pending. */
     void submitAfterBackup(Location location, boolean isIncremental) {
         if (isIncremental || services.policies().retention(location).isPresent()) {
             submitOnce(new AfterBackup(location).encode());

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.metrics;
 
+import dev.outrigger.backup.internal.retention.KnownSummaries;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -28,7 +29,7 @@ public final class LocationSummary {
     /** The backups of this node's writer as of the last job, all others as of the last garbage collection. */
     private Map<Group, Total> totals = Map.of(); // guarded by this
 
-    /** As of the last sweep of each series that has pieces. */
+    /** As of the last sweep or count of each series that has pieces. */
     private final Map<SeriesId, Long> pieceBytes = new HashMap<>(); // guarded by this
 
     private boolean knowsAllSeries; // guarded by this
@@ -37,6 +38,7 @@ public final class LocationSummary {
     private volatile Duration longestRestore = Duration.ZERO;
     private volatile long orphans;
     private final AtomicLong changes = new AtomicLong();
+    private final KnownSummaries ownBackups = new KnownSummaries();
 
     record FileCounts(long missing, long corrupt) {
 
@@ -51,6 +53,10 @@ public final class LocationSummary {
 
     /** @param isRestore whether the data was also written, as in a restore */
     private record ReadRate(long bytes, Duration duration, boolean isRestore) {}
+
+    public KnownSummaries ownBackups() {
+        return ownBackups;
+    }
 
     /** Replaces what is known about the damage of one backup. */
     public synchronized void recordVerified(VerificationResult result) {

@@ -68,6 +68,10 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
         }
     }
 
+    public boolean isMetadata() {
+        return file.value().endsWith("-metadata.json") || file.value().endsWith("-metadata.json" + BackupNames.ENCRYPTED);
+    }
+
     /** Returns every id that the backup of this file can have. */
     public List<BackupId> possibleIds() {
         List<BackupId> ids = new ArrayList<>();

@@ -1,7 +1,8 @@
 package dev.outrigger.backup.internal.replacement;
 
+import java.util.function.Function;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.catalog.BackupEntry;
-import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -11,13 +12,11 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,8 +31,6 @@ final class IndexedBackups {
             .thenComparing(BackupEntry::id)
             .reversed();
 
-    private static final int PARALLEL_READS = 4;
-
     private final WriterName writer;
 
     /** Empty for a tombstone. */
@@ -44,6 +41,7 @@ final class IndexedBackups {
 
     private final Set<IndexEntry> unreadable = ConcurrentHashMap.newKeySet();
     private List<IndexEntry> index = List.of();
+    private boolean hasRead;
 
     IndexedBackups(WriterName writer) {
         this.writer = writer;
@@ -56,16 +54,16 @@ final class IndexedBackups {
         unreadable.clear();
         tableLists.clear();
         backups().forEach(backup -> tableLists.putIfAbsent(backup.tables(), backup.tables()));
-        List<Callable<IndexEntry>> work = new ArrayList<>();
-        for (IndexEntry entry : index) {
-            if (!known.containsKey(entry)) {
-                work.add(() -> {
-                    read(repository, entry);
-                    return entry;
-                });
-            }
-        }
-        new ShardThreads("list", PARALLEL_READS).runIo(work);
+        List<IndexEntry> unknown = index.stream().filter(entry -> !known.containsKey(entry)).toList();
+        ListedManifests manifests = repository.listedManifests();
+        // Before each backup, only the previous one is new. That is not worth a listing.
+        Function<BackupId, ListedManifests.Entry> listed = manifests.listById(
+                unknown.size() == 1 && hasRead ? List.of() : unknown.stream().map(IndexEntry::id).toList());
+        manifests.map(unknown, entry -> listed.apply(entry.id()), entry -> {
+            read(repository, entry, listed.apply(entry.id()));
+            return entry;
+        });
+        hasRead = true;
         return backups().sorted(NEWEST_FIRST).toList();
     }
 
@@ -73,9 +71,9 @@ final class IndexedBackups {
         return known.values().stream().flatMap(Optional::stream);
     }
 
-    private void read(BackupRepository repository, IndexEntry entry) throws IOException {
+    private void read(BackupRepository repository, IndexEntry entry, ListedManifests.Entry listed) throws IOException {
         try {
-            Optional<Manifest> manifest = repository.manifests().readOrMalformed(entry.id());
+            Optional<Manifest> manifest = repository.listedManifests().readOrMalformed(listed);
             if (manifest.isPresent()) {
                 known.put(
                         entry,

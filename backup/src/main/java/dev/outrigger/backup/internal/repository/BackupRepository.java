@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import java.time.Duration;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ParallelRequests;
@@ -52,10 +53,11 @@ public final class BackupRepository implements AutoCloseable {
     private final DataFiles files;
     private final UnwrittenMarks unwrittenMarks;
     private final RecentChangeRecords writtenChanges;
+    private final KnownTombstones tombstones;
 
     /** @param store at the location; closed with the repository */
     public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, Encryption encryption) {
-        this(location, store, signer, encryption, new UnwrittenMarks(), new RecentChangeRecords());
+        this(location, store, signer, encryption, new UnwrittenMarks(), new RecentChangeRecords(), new KnownTombstones(Duration.ZERO));
     }
 
     BackupRepository(
@@ -64,7 +66,9 @@ public final class BackupRepository implements AutoCloseable {
             ManifestSigner signer,
             Encryption encryption,
             UnwrittenMarks unwrittenMarks,
-            RecentChangeRecords writtenChanges) {
+            RecentChangeRecords writtenChanges,
+            KnownTombstones tombstones) {
+        this.tombstones = tombstones;
         this.writtenChanges = writtenChanges;
         this.unwrittenMarks = unwrittenMarks;
         this.location = location;
@@ -112,7 +116,12 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Returns a view of this repository in which writes and removals have no effect. */
     public BackupRepository dryRun() {
-        return new BackupRepository(location, new DryRunStore(store), signer, encryption);
+        return new BackupRepository(location, new DryRunStore(store), signer, encryption).knowing(tombstones);
+    }
+
+    /** Returns a view of this repository that shares what others with the same keys have read. */
+    public BackupRepository knowing(KnownTombstones known) {
+        return new BackupRepository(location, store, signer, encryption, unwrittenMarks, writtenChanges, known);
     }
 
     /** Returns a view of this repository whose requests are repeated during an outage. Only for jobs: a route or a check must not wait. */
@@ -123,7 +132,8 @@ public final class BackupRepository implements AutoCloseable {
                 signer,
                 encryption,
                 unwrittenMarks,
-                writtenChanges);
+                writtenChanges,
+                tombstones);
     }
 
     public boolean isDryRun() {
@@ -132,6 +142,10 @@ public final class BackupRepository implements AutoCloseable {
 
     public StoredManifests manifests() {
         return new StoredManifests(store, signer);
+    }
+
+    public ListedManifests listedManifests() {
+        return new ListedManifests(location, store, signer, tombstones);
     }
 
     /** Returns the manifests that this node could have signed itself. What it copies from one of them gets its signature. */

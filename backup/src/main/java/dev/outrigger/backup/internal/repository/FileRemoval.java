@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.ParallelRequests;
+import java.util.function.BiConsumer;
+import java.util.LinkedHashSet;
+import java.util.concurrent.atomic.LongAdder;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
@@ -34,16 +38,20 @@ import java.util.stream.Stream;
  * Removes data files and locks. Nobody else does. One rule makes that safe: a data file has one owner, and is removed only if that backup can
  * never name it again. So it does not matter how late a removal happens. Each method says why the rule holds for it.
  *
- * <p>A writer removes what it knows to have written. A garbage collection looks at each file first, and counts it. Used by one thread.
+ * <p>A writer removes what it knows to have written. A garbage collection counts the files that it has found in the store. Used by one
+ * thread; removes several files at once, on other threads.
  */
 public final class FileRemoval {
+
+    private static final int MAX_OWNERLESS = 1_000;
 
     private final ObjectStore store;
     private final ManifestSigner signer;
     private final JobControl control;
 
-    private long files;
-    private long bytes;
+    private final List<ObjectName> ownerless = new ArrayList<>();
+    private final LongAdder files = new LongAdder();
+    private final LongAdder bytes = new LongAdder();
     private int unfinishedWrites;
 
     FileRemoval(ObjectStore store, ManifestSigner signer, JobControl control) {
@@ -55,9 +63,7 @@ public final class FileRemoval {
     /** Removes files of the caller's attempt at a backup, which will not commit them. No other attempt uses their names. */
     public void removeOwn(List<ObjectName> names) throws IOException {
         store.removeUnfinished(names);
-        for (ObjectName name : names) {
-            store.delete(name);
-        }
+        inOrder(names, store::delete);
     }
 
     /**
@@ -76,11 +82,13 @@ public final class FileRemoval {
     /** Removes the files that the caller has written and their backup does not name, if they still are what was written. */
     public void removeUnused(List<StoredObject> written, Manifest decided) throws IOException {
         Set<ObjectName> unused = Set.copyOf(unused(written.stream().map(StoredObject::name), decided));
-        for (StoredObject file : written) {
-            if (unused.contains(file.name()) && store.stat(file.name()).equals(Optional.of(file))) {
-                store.delete(file.name());
+        List<StoredObject> own = written.stream().filter(file -> unused.contains(file.name())).toList();
+        Set<StoredObject> versions = Set.copyOf(own);
+        inOrder(own.stream().map(StoredObject::name).toList(), name -> {
+            if (store.stat(name).filter(versions::contains).isPresent()) {
+                store.delete(name);
             }
-        }
+        });
     }
 
     /** Removes a file that the caller has just written, unless its backup names it. Returns whether it is removed. */
@@ -100,7 +108,7 @@ public final class FileRemoval {
         return unused;
     }
 
-    /** Returns the files of a lock that its backup does not name. Metadata comes after its archives, since it may be their only list. */
+    /** Returns the files of a lock that its backup does not name. */
     private List<ObjectName> unused(LockRecord lock, Manifest decided) throws IOException {
         Set<ObjectName> used = used(decided);
         Map<ObjectName, Set<Integer>> unlisted = unlistedShards(lock, decided.id(), used);
@@ -176,24 +184,28 @@ public final class FileRemoval {
     }
 
     /**
-     * Collects the files of a deleted backup, and its lock. A tombstone cannot name files of another backup.
+     * Collects the files of deleted backups, and then their locks. A tombstone cannot name files of another backup.
      *
      * @param leftAlone receives the reason for each file that stays
      */
-    public void collectDeleted(Manifest tombstone, Consumer<String> leftAlone) throws IOException {
-        BackupId id = tombstone.id();
-        boolean manifestWasUnreadable = tombstone.tables().isEmpty(); // Every backup has tables.
-        collect(
-                manifestWasUnreadable
-                        ? guessFiles(id, leftAlone)
-                        : tombstone.files().map(BackupFile::name).toList());
-        // Its writer may have died between the commit and the release of the lock.
-        Optional<LockRecord> lock =
-                new StoredLocks(store, signer).readOrMalformed(id).flatMap(StoredLock::lock);
-        if (lock.isPresent()) {
-            collect(unused(lock.get(), tombstone));
+    public void collectDeleted(List<Manifest> tombstones, BiConsumer<BackupId, String> leftAlone) throws IOException {
+        List<ObjectName> named = tombstones.stream().flatMap(Manifest::files).map(BackupFile::name).toList();
+        collect(named, ListedObjects.find(store, named));
+        StoredLocks locks = new StoredLocks(store, signer);
+        ParallelRequests requests = ParallelRequests.of(store);
+        List<Boolean> locked = requests.map(tombstones, tombstone -> locks.isLocked(tombstone.id()));
+        for (int i = 0; i < tombstones.size(); i++) {
+            Manifest tombstone = tombstones.get(i);
+            BackupId id = tombstone.id();
+            if (tombstone.tables().isEmpty()) { // Every backup has tables, so its manifest was unreadable.
+                collect(guessFiles(id, reason -> leftAlone.accept(id, reason)));
+            }
+            // Its writer may have died between the commit and the release of the lock.
+            Optional<StoredLock> lock = locked.get(i) ? locks.readOrMalformed(id) : Optional.empty();
+            if (lock.isPresent()) {
+                collectUnused(lock.get(), tombstone);
+            }
         }
-        store.delete(new BackupNames(id).lock());
     }
 
     /** Finds files whose names end like this backup's, except those that may belong to another backup. */
@@ -214,26 +226,53 @@ public final class FileRemoval {
         return own;
     }
 
-    /** Collects a file if every backup that can have written it is decided, and does not name it. Returns who may need it. */
+    /**
+     * Collects a file if every backup that can have written it is decided, and does not name it. Returns who may need it. The file may stay
+     * until {@link #finishOwnerless}.
+     */
     public FileOwners.Owner collectIfOwnerless(DataFileName file, FileOwners owners) throws IOException {
         FileOwners.Owner owner = owners.of(file.file(), file);
         if (owner == FileOwners.Owner.NOBODY) {
-            collect(List.of(file.file()));
+            ownerless.add(file.file());
+            if (ownerless.size() == MAX_OWNERLESS) {
+                finishOwnerless();
+            }
         }
         return owner;
     }
 
+    public void finishOwnerless() throws IOException {
+        collect(ownerless);
+        ownerless.clear();
+    }
+
     private void collect(List<ObjectName> names) throws IOException {
-        for (ObjectName name : names) {
+        collect(names, Map.of());
+    }
+
+    /** @param listed some of the files; the store is asked about the others, so that none counts that was gone before */
+    private void collect(List<ObjectName> names, Map<ObjectName, StoredObject> listed) throws IOException {
+        inOrder(names, name -> {
             control.throwIfStopped();
-            Optional<StoredObject> file = store.stat(name);
+            Optional<StoredObject> file = listed.containsKey(name) ? Optional.ofNullable(listed.get(name)) : store.stat(name);
             if (file.isPresent()) {
                 store.delete(name);
-                files++;
-                bytes += file.get().bytes();
+                files.increment();
+                bytes.add(file.get().bytes());
                 control.transferred(file.get().bytes());
             }
+        });
+    }
+
+    /** Removes all archives at once, and then all metadata, since that may be their only list. */
+    private void inOrder(List<ObjectName> names, ParallelRequests.Action<ObjectName> removal) throws IOException {
+        List<ObjectName> archives = new ArrayList<>();
+        List<ObjectName> metadata = new ArrayList<>();
+        for (ObjectName name : new LinkedHashSet<>(names)) {
+            (DataFileName.of(name).filter(DataFileName::isMetadata).isPresent() ? metadata : archives).add(name);
         }
+        ParallelRequests.of(store).forEach(archives, removal);
+        ParallelRequests.of(store).forEach(metadata, removal);
     }
 
     /** Collects the unfinished writes of backups that are decided. */
@@ -253,12 +292,12 @@ public final class FileRemoval {
 
     /** Returns the number of collected data files. */
     public long files() {
-        return files;
+        return files.sum();
     }
 
     /** Returns their total length. */
     public long bytes() {
-        return bytes;
+        return bytes.sum();
     }
 
     public int unfinishedWrites() {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import java.util.function.Function;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStatus;
@@ -82,6 +83,11 @@ public abstract class ReadingStore implements ObjectStore {
     @Override
     public List<Location> children(int limit) throws IOException {
         return store.children(limit);
+    }
+
+    @Override
+    public Function<ObjectName, Optional<StoredObject>> quickLookup() {
+        return store.quickLookup();
     }
 
     @Override

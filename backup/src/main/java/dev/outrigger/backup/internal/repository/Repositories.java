@@ -39,6 +39,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final StoreChecks checks;
     private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
+    private final KnownTombstones tombstones = new KnownTombstones(Duration.ofSeconds(1));
 
     /** The capabilities of each probed location. */
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
@@ -111,7 +112,7 @@ public final class Repositories implements BackupRepository.Opener {
     public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
             BackupRepository repository = new BackupRepository(
-                    location, WatchedStore.open(opener, location), signer, encryption, unwrittenMarks, writtenChanges);
+                    location, WatchedStore.open(opener, location), signer, encryption, unwrittenMarks, writtenChanges, tombstones);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {

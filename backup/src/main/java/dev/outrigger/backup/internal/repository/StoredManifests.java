@@ -55,9 +55,17 @@ public final class StoredManifests {
      * @throws IOException if the store fails
      */
     public Optional<Manifest> read(BackupId id) throws IOException, BadManifestException {
+        Optional<byte[]> document = document(id);
+        return document.isPresent() ? Optional.of(decode(document.get(), id)) : Optional.empty();
+    }
+
+    Optional<byte[]> document(BackupId id) throws IOException {
         // One byte more than allowed: then the codec refuses a document that is too large.
-        Optional<byte[]> document = store.read(new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1);
-        return document.isPresent() ? Optional.of(codec.decode(document.get(), id)) : Optional.empty();
+        return store.read(new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1);
+    }
+
+    Manifest decode(byte[] document, BackupId id) throws BadManifestException {
+        return codec.decode(document, id);
     }
 
     /**
@@ -69,17 +77,20 @@ public final class StoredManifests {
         try {
             return read(id);
         } catch (StoreException e) {
-            if (!new UnreadableDocument(store, new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1)
-                    .isCauseOf(e)) {
-                throw e;
-            }
-            throw new BadManifestException(
-                    BadManifestException.Kind.NOT_RETURNED,
-                    Sentences.join(
-                            "The store does not return the manifest of backup " + id.clientId()
-                                    + ", which may be intact",
-                            e.reason()));
+            throw notReturned(id, e);
         }
+    }
+
+    /** Throws the failure of a read again, unless it concerns only that manifest. */
+    BadManifestException notReturned(BackupId id, StoreException failure) throws IOException {
+        if (!new UnreadableDocument(store, new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1).isCauseOf(failure)) {
+            throw failure;
+        }
+        return new BadManifestException(
+                BadManifestException.Kind.NOT_RETURNED,
+                Sentences.join(
+                        "The store does not return the manifest of backup " + id.clientId() + ", which may be intact",
+                        failure.reason()));
     }
 
     /** Tells what {@link #readOrMalformed} finds. */

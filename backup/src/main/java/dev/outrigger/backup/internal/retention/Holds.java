@@ -146,6 +146,10 @@ public final class Holds {
         }
     }
 
+    boolean anyExpired(List<WriterBackup> backups) {
+        return names.stream().anyMatch(hold -> hasExpired(hold, backups));
+    }
+
     /** Records that the backups from one sequence number to another are interim ones. */
     public void addInterim(long first, long last) throws IOException {
         write(new InterimName(writer.encoded(), first - 1, last));

@@ -1,8 +1,12 @@
 package dev.outrigger.backup.internal.retention;
 
+import dev.outrigger.backup.internal.names.SeriesFile;
+import java.util.function.Function;
+import dev.outrigger.backup.internal.repository.ListedManifests;
+import java.util.HashMap;
+import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Ownership;
-import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -18,7 +22,6 @@ import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
@@ -26,14 +29,12 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BinaryOperator;
@@ -46,13 +47,12 @@ import java.util.stream.Collectors;
  */
 public final class WriterBackups {
 
-    private static final int PARALLEL_READS = 4;
-
     private final BackupContext context;
     private final BackupRepository repository;
     private final WriterName writer;
     private final WriterIndex index;
-    private final StoredManifests manifests;
+    private final ListedManifests manifests;
+    private final KnownSummaries remembered;
     private final VerificationRecords verifications;
     private final List<WriterBackup> backups = new ArrayList<>();
 
@@ -60,12 +60,12 @@ public final class WriterBackups {
     private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
 
     private final Map<BackupId, Stamp> stamps = new ConcurrentHashMap<>();
-    private final List<IndexEntry> unused = new ArrayList<>();
+    private final List<Listed> unused = new ArrayList<>();
 
     /** Whether each series with an unverified backup was marked as damaged when the backups were read. */
     private final Map<SeriesId, Boolean> marks = new ConcurrentHashMap<>();
 
-    private final NavigableMap<Long, SeriesId> seriesBySequence = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, SeriesFile.Member> membersBySequence = new ConcurrentSkipListMap<>();
 
     /** One such backup of each of these series. */
     private final Map<SeriesId, BackupId> unverifiedIn = new ConcurrentHashMap<>();
@@ -81,12 +81,25 @@ public final class WriterBackups {
     /** The results of verifications when the backups were read. */
     private Map<BackupId, List<VerificationName>> results = Map.of();
 
+    private List<Listed> listed = List.of();
+    private boolean needsTimes;
+    private boolean isFresh = true;
+
+    private record Listed(IndexEntry entry, ListedManifests.Entry manifest) {}
+
+    /** Reads each manifest afresh. */
     public WriterBackups(BackupContext context, BackupRepository repository, WriterName writer) {
+        this(context, repository, writer, new KnownSummaries());
+    }
+
+    /** Reads only the manifests that have changed since they were remembered. Who deletes must call {@link #readAfresh} first. */
+    public WriterBackups(BackupContext context, BackupRepository repository, WriterName writer, KnownSummaries remembered) {
         this.context = context;
         this.repository = repository;
         this.writer = writer;
         this.index = repository.index();
-        this.manifests = repository.manifests();
+        this.manifests = repository.listedManifests();
+        this.remembered = remembered;
         this.verifications = repository.verifications();
     }
 
@@ -116,42 +129,95 @@ public final class WriterBackups {
         return readFor(Optional.empty());
     }
 
-    /** Reads all backups with what a rule needs to decide. A calendar costs one more request for each backup. */
+    /** Reads all backups with what a rule needs to decide. A calendar or an age costs one more request for each backup. */
     public List<WriterBackup> readFor(Optional<RetentionRule> rule) throws IOException, BadManifestException {
         boolean hasCalendar = rule.flatMap(RetentionRule::calendar).isPresent();
         // Before the index, which then has every backup that a declaration names, while it exists.
         dropped = Optional.of(DroppedTables.read(context, repository, writer, any -> true));
         List<IndexEntry> entries = index.entries(writer);
-        readHolds(hasCalendar); // After the index, since a hold is written before the first entry above it.
-        results = verifications.of(entries.stream().map(IndexEntry::id).collect(Collectors.toSet()));
-        List<BadManifestException> malformed = Collections.synchronizedList(new ArrayList<>());
-        List<Callable<Optional<WriterBackup>>> work = new ArrayList<>();
-        for (IndexEntry entry : entries) {
-            work.add(() -> {
-                try {
-                    // Before the manifest: afterwards, the time could be that of a tombstone which has replaced it.
-                    Optional<Instant> stored = hasCalendar ? storedAt(entry.id()) : Optional.empty();
-                    return backup(entry, readSummary(entry.id(), stored));
-                } catch (BadManifestException e) {
-                    malformed.add(e);
-                    return Optional.empty();
-                }
-            });
+        Set<BackupId> ids = entries.stream().map(IndexEntry::id).collect(Collectors.toSet());
+        // The holds after the index, since a hold is written before the first entry above it.
+        repository.requests().all(() -> readHolds(hasCalendar), () -> results = verifications.of(ids));
+        Function<BackupId, ListedManifests.Entry> versions = manifests.listById(ids);
+        listed = entries.stream().map(entry -> new Listed(entry, versions.apply(entry.id()))).toList();
+        needsTimes = hasCalendar || rule.flatMap(RetentionRule::minAge).isPresent();
+        return readManifests(remembered.get());
+    }
+
+    /** Reads the manifests again if some were only remembered. To the protocol, the first reading is then a mere pause. */
+    public List<WriterBackup> readAfresh() throws IOException, BadManifestException {
+        return isFresh ? known() : readManifests(Map.of());
+    }
+
+    private List<WriterBackup> readManifests(Map<StoredObject, Summary> earlier) throws IOException, BadManifestException {
+        Map<Listed, Summary> found = readSummaries(earlier);
+        readMarks(found);
+        backups.clear();
+        unused.clear();
+        membersBySequence.clear();
+        for (Listed each : listed) {
+            backup(each.entry(), Optional.ofNullable(found.get(each))).ifPresentOrElse(backups::add, () -> unused.add(each));
         }
-        List<Optional<WriterBackup>> found =
-                new ShardThreads("list", Math.min(PARALLEL_READS, context.parallelShards())).runIo(work);
-        if (!malformed.isEmpty()) {
-            throw malformed.get(0);
-        }
-        for (int i = 0; i < found.size(); i++) {
-            IndexEntry entry = entries.get(i);
-            found.get(i).ifPresentOrElse(backups::add, () -> unused.add(entry));
-        }
-        if (!entries.isEmpty()) {
-            unused.remove(entries.get(entries.size() - 1)); // The next backup needs a greater number.
+        if (!listed.isEmpty()) {
+            unused.remove(listed.get(listed.size() - 1)); // The next backup needs a greater number.
         }
         readChanges(); // After the manifests, since a backup writes its change records before it commits.
         return known();
+    }
+
+    private Map<Listed, Summary> readSummaries(Map<StoredObject, Summary> earlier) throws IOException, BadManifestException {
+        Map<Listed, Summary> found = new ConcurrentHashMap<>();
+        List<Listed> unread = new ArrayList<>();
+        for (Listed each : listed) {
+            versionUnlessDamaged(each)
+                    .flatMap(version -> Optional.ofNullable(earlier.get(version)))
+                    .filter(summary -> !needsTimes || summary.times().stored().isPresent())
+                    .ifPresentOrElse(summary -> found.put(each, summary), () -> unread.add(each));
+        }
+        isFresh = found.isEmpty();
+        found.values().forEach(summary -> summary.tables().forEach(name -> tableNames.putIfAbsent(name, name)));
+        unread.removeIf(each -> manifests.isKnownTombstone(each.manifest()));
+        Optional<BadManifestException> malformed = manifests.map(unread, Listed::manifest, each -> readInto(found, each)).stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+        if (malformed.isPresent()) {
+            remembered.forget();
+            throw malformed.get();
+        }
+        Map<StoredObject, Summary> latest = new HashMap<>();
+        found.forEach((each, summary) -> versionUnlessDamaged(each).ifPresent(version -> latest.put(version, summary)));
+        remembered.replace(latest);
+        return found;
+    }
+
+    /** A bad result names damaged tables, or the manifest may have rotted without a new version. */
+    private Optional<StoredObject> versionUnlessDamaged(Listed backup) {
+        return backup.manifest().object().filter(any -> results.getOrDefault(backup.entry().id(), List.of()).stream()
+                .allMatch(name -> name.outcome().isFine()));
+    }
+
+    private Optional<BadManifestException> readInto(Map<Listed, Summary> found, Listed backup) throws IOException {
+        try {
+            // Before the manifest: afterwards, the time could be that of a tombstone which has replaced it.
+            Optional<Instant> stored = needsTimes ? storedAt(backup.manifest()) : Optional.empty();
+            readSummary(backup.manifest(), stored).ifPresent(summary -> found.put(backup, summary));
+            return Optional.empty();
+        } catch (BadManifestException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private void readMarks(Map<Listed, Summary> found) throws IOException {
+        List<SeriesId> series = listed.stream()
+                .filter(each -> !hasPassed(each.entry().id()))
+                .flatMap(each -> Optional.ofNullable(found.get(each)).flatMap(Summary::series).stream())
+                .distinct()
+                .toList();
+        repository.requests().forEach(series, each -> marks.put(each, repository.pieces().isDamaged(each)));
+    }
+
+    private boolean hasPassed(BackupId id) {
+        return results.getOrDefault(id, List.of()).stream().anyMatch(name -> name.outcome().isFine());
     }
 
     /**
@@ -223,11 +289,12 @@ public final class WriterBackups {
 
     /** Returns a backup of which somebody has found damage since the backups were read. */
     public Optional<BackupId> damagedSinceRead() throws IOException {
-        for (Map.Entry<SeriesId, BackupId> series : unverifiedIn.entrySet()) {
-            if (!marks.getOrDefault(series.getKey(), false)
-                    && repository.pieces().isDamaged(series.getKey())) {
-                return Optional.of(series.getValue());
-            }
+        List<Map.Entry<SeriesId, BackupId>> unmarked = unverifiedIn.entrySet().stream()
+                .filter(series -> !marks.getOrDefault(series.getKey(), false))
+                .toList();
+        int marked = repository.requests().map(unmarked, series -> repository.pieces().isDamaged(series.getKey())).indexOf(true);
+        if (marked >= 0) {
+            return Optional.of(unmarked.get(marked).getValue());
         }
         return verifications.of(backups.stream().map(WriterBackup::id).collect(Collectors.toSet())).values().stream()
                 .flatMap(List::stream)
@@ -243,7 +310,7 @@ public final class WriterBackups {
         for (int i = entries.size() - 1; i >= 0; i--) {
             BackupId id = entries.get(i).id();
             try {
-                if (readSummary(id, Optional.empty())
+                if (readSummary(new ListedManifests.Entry(id, Optional.empty()), Optional.empty())
                                 .filter(isFor(entries.get(i)))
                                 .isPresent()
                         && verifications.of(id).stream().noneMatch(name -> name.outcome() == Outcome.DAMAGED)) {
@@ -256,11 +323,11 @@ public final class WriterBackups {
         return Optional.empty();
     }
 
-    /** Returns the series of the newest incremental backup, after the backups were read. */
-    public Optional<SeriesId> newestSeries() {
-        return seriesBySequence.isEmpty()
+    /** Returns the newest incremental backup, after the backups were read. */
+    public Optional<SeriesFile.Member> newestMember() {
+        return membersBySequence.isEmpty()
                 ? Optional.empty()
-                : Optional.of(seriesBySequence.lastEntry().getValue());
+                : Optional.of(membersBySequence.lastEntry().getValue());
     }
 
     /** Returns the backups with all their tables, after they were read. */
@@ -276,25 +343,25 @@ public final class WriterBackups {
                 .toList();
     }
 
-    private Optional<Instant> storedAt(BackupId id) throws IOException, BadManifestException {
+    private Optional<Instant> storedAt(ListedManifests.Entry manifest) throws IOException, BadManifestException {
         try {
-            return repository.modifiedAt(new ManifestName(id));
+            return repository.modifiedAt(new ManifestName(manifest.id()));
         } catch (StoreException e) {
             if (e.mayConcernOneObject()) {
-                readManifest(id); // Names the backup, if the store refuses its manifest too.
+                readManifest(manifest); // Names the backup, if the store refuses its manifest too.
             }
             throw e;
         }
     }
 
     /** Returns empty for a tombstone. */
-    private Optional<Manifest> readManifest(BackupId id) throws IOException, BadManifestException {
-        return manifests.readOrMalformed(id).filter(found -> found.status().isBackup());
+    private Optional<Manifest> readManifest(ListedManifests.Entry manifest) throws IOException, BadManifestException {
+        return manifests.readOrMalformed(manifest).filter(found -> found.status().isBackup());
     }
 
-    private Optional<Summary> readSummary(BackupId id, Optional<Instant> stored)
+    private Optional<Summary> readSummary(ListedManifests.Entry manifest, Optional<Instant> stored)
             throws IOException, BadManifestException {
-        Optional<Manifest> backup = readManifest(id);
+        Optional<Manifest> backup = readManifest(manifest);
         if (backup.isEmpty()) {
             return Optional.empty();
         }
@@ -306,7 +373,7 @@ public final class WriterBackups {
                 backup.get().series(),
                 backup.get().fileBytes(),
                 tables,
-                verifications.damagedTables(tables, results.getOrDefault(id, List.of())),
+                verifications.damagedTables(tables, results.getOrDefault(manifest.id(), List.of())),
                 backup.get().status() == ManifestStatus.PARTIAL,
                 new BackupTimes(backup.get().timestamp(), stored)));
     }
@@ -325,9 +392,9 @@ public final class WriterBackups {
         }
         Summary summary = found.get();
         summary.origin().flatMap(BackupOrigin::stamp).ifPresent(stamp -> stamps.put(entry.id(), stamp));
-        summary.series().ifPresent(series -> seriesBySequence.put(entry.sequence(), series));
+        summary.series().ifPresent(series -> membersBySequence.put(entry.sequence(), new SeriesFile.Member(series, entry.id())));
         List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
-        boolean passed = own.stream().anyMatch(name -> name.outcome().isFine());
+        boolean passed = hasPassed(entry.id());
         boolean suspect = summary.series().isPresent()
                 && !passed
                 && isDamaged(summary.series().get(), entry.id());
@@ -368,6 +435,10 @@ public final class WriterBackups {
         }
     }
 
+    public boolean hasExpiredHold() {
+        return holds.orElseThrow().anyExpired(known());
+    }
+
     /** Removes the holds whose tables were restored and backed up again. */
     public void removeExpiredHolds() throws IOException {
         holds.orElseThrow().removeExpired(known());
@@ -375,16 +446,17 @@ public final class WriterBackups {
 
     /** Removes the index entries of backups that did not exist when they were read, unless they are being written. */
     public void removeUnusedEntries() throws IOException {
-        for (IndexEntry entry : unused) {
-            if (!isWritten(entry.id())) {
-                index.remove(entry);
+        manifests.map(unused, Listed::manifest, each -> {
+            if (!isWritten(each.manifest())) {
+                index.remove(each.entry());
             }
-        }
+            return each;
+        });
     }
 
     /** Tells whether a backup is being written, or was committed since it was read. */
-    private boolean isWritten(BackupId id) throws IOException {
+    private boolean isWritten(ListedManifests.Entry backup) throws IOException {
         // A writer removes its lock after the commit, so the order matters.
-        return repository.locks().isLocked(id) || manifests.state(id).mayExist();
+        return repository.locks().isLocked(backup.id()) || (!manifests.isKnownTombstone(backup) && repository.manifests().state(backup.id()).mayExist());
     }
 }

@@ -1,9 +1,10 @@
 package dev.outrigger.backup.internal.series;
 
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.SeriesFile;
@@ -17,7 +18,6 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /**
@@ -123,20 +122,27 @@ public final class Sweep {
     private void sweep(PieceStore pieces, List<SeriesId> series, Set<BackupId> deleted) throws IOException {
         Set<SeriesId> stopped = new HashSet<>();
         long seed = context.random().nextLong();
-        UsedPieces used = new UsedPieces(context, repository, control, seed);
         // A backup that has lost its member file still needs what it shares. Its own pieces tell that it exists.
         Set<SeriesFile.Member> users = new LinkedHashSet<>();
         pieces.forEach(series, (name, length) -> users.add(new SeriesFile.Member(name.series(), name.writer())));
         Set<SeriesFile.Member> listed = pieces.members(series);
         users.addAll(listed);
-        for (SeriesFile.Member member : users) {
-            control.throwIfStopped();
-            if (deleted.contains(member.id())) {
-                used.addDeleted(member);
-            } else if (!stopped.contains(member.series()) && !readManifest(member, used)) {
-                stopped.add(member.series());
+        Map<BackupId, List<SeriesFile.Member>> byBackup = users.stream()
+                .filter(member -> !deleted.contains(member.id()))
+                .collect(Collectors.groupingBy(SeriesFile.Member::id, LinkedHashMap::new, Collectors.toList()));
+        ListedManifests manifests = repository.listedManifests();
+        Function<BackupId, ListedManifests.Entry> entries = manifests.listById(byBackup.keySet());
+        UsedPieces used = new UsedPieces(repository, entries, control, seed);
+        users.stream().filter(member -> deleted.contains(member.id())).forEach(used::addDeleted);
+        manifests.forEachBatch(byBackup.keySet().stream().map(entries).toList(), control, batch -> {
+            for (ListedManifests.Result read : batch) {
+                for (SeriesFile.Member member : byBackup.getOrDefault(read.id(), List.of())) {
+                    if (!stopped.contains(member.series()) && !add(member, read, used)) {
+                        stopped.add(member.series());
+                    }
+                }
             }
-        }
+        });
         Set<SeriesFile.Member> listedAgain = pieces.members(series);
         stopUnlessAmong(listedAgain, listed, "has just begun", stopped);
         // A listing that lacks a known member, like that of an empty mount point, may lack a new one too.
@@ -194,19 +200,15 @@ public final class Sweep {
     }
 
     /** Returns false if it is not known what a member uses. */
-    private boolean readManifest(SeriesFile.Member member, UsedPieces used) throws IOException {
-        try {
-            Optional<Manifest> decided = repository.manifests().readOrMalformed(member.id());
-            if (decided.isEmpty()) {
-                reportUndecided(member);
-                return false;
-            }
-            used.add(member, decided.get());
-            return true;
-        } catch (BadManifestException e) {
+    private boolean add(SeriesFile.Member member, ListedManifests.Result read, UsedPieces used) throws IOException {
+        if (read.manifest().isPresent()) {
+            used.add(member, read.manifest().get());
+        } else if (read.refusal().isPresent()) {
             logStop(member, "has a manifest that this node cannot read; verify that backup to learn why");
-            return false;
+        } else {
+            reportUndecided(member);
         }
+        return read.manifest().isPresent();
     }
 
     private void reportUndecided(SeriesFile.Member member) throws IOException {
@@ -253,18 +255,13 @@ public final class Sweep {
     }
 
     private void removeUnneeded(PieceStore pieces) throws IOException {
-        List<Callable<Long>> work = new ArrayList<>();
-        unneeded.forEach((name, length) -> work.add(() -> {
+        repository.requests().forEach(unneeded.keySet(), name -> {
             control.throwIfStopped();
             pieces.remove(name);
-            return length;
-        }));
+        });
+        files += unneeded.size();
+        bytes += unneeded.values().stream().mapToLong(Long::longValue).sum();
         unneeded.clear();
-        for (long length : BackupRepository.requestThreads("sweep", context.parallelShards())
-                .runIo(work)) {
-            files++;
-            bytes += length;
-        }
     }
 
     /** Removes the unfinished writes of backups that are decided. No list can name such a piece any more. */
@@ -279,7 +276,7 @@ public final class Sweep {
     }
 
     /** Returns who writes a piece or a member file. */
-    private static Optional<SeriesFile.Member> writerOf(ObjectName name) {
+    static Optional<SeriesFile.Member> writerOf(ObjectName name) {
         return PieceName.parse(name)
                 .map(piece -> new SeriesFile.Member(piece.series(), piece.writer()))
                 .or(() -> SeriesFile.Member.parse(name));

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.series;
 
+import java.util.function.Function;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
-import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
 /**
  * Finds out for a {@link Sweep} which pieces of some series are in use: first the runs from the manifests, and then single pieces from the
@@ -35,8 +34,11 @@ import java.util.concurrent.Callable;
  */
 final class UsedPieces {
 
-    private final BackupContext context;
+    /** Each open list has a buffer. */
+    private static final int MAX_OPEN_LISTS = 16;
+
     private final BackupRepository repository;
+    private final Function<BackupId, ListedManifests.Entry> entries;
     private final JobControl control;
     private final Map<SeriesId, SeriesUse> uses = new LinkedHashMap<>();
 
@@ -51,10 +53,10 @@ final class UsedPieces {
 
     private final Set<BackupId> withUnreadList = new HashSet<>();
 
-    private record UnreadList(ManifestShard shard, String reason) {}
+    private record ShardList(BackupId backup, ManifestShard shard) {}
 
-    UsedPieces(BackupContext context, BackupRepository repository, JobControl control, long seed) {
-        this.context = context;
+    UsedPieces(BackupRepository repository, Function<BackupId, ListedManifests.Entry> entries, JobControl control, long seed) {
+        this.entries = entries;
         this.repository = repository;
         this.control = control;
         this.runs = new ApproximateSet(seed);
@@ -93,60 +95,50 @@ final class UsedPieces {
     /** Reads the lists of the chosen series, and marks their pieces. */
     void mark(PieceMarks marks) throws IOException {
         for (SeriesUse use : uses.values()) {
-            if (marked.contains(use.series()) && !mark(use, marks)) {
-                marked.remove(use.series());
+            if (marked.contains(use.series())) {
+                List<ListedManifests.Entry> backups = use.tokens().keySet().stream().map(entries).toList();
+                repository.listedManifests().forEachBatch(backups, control, batch -> mark(use, batch, marks));
             }
         }
     }
 
-    /** Returns false if a manifest has changed. Its runs are known then only as some of those that the series uses. */
-    private boolean mark(SeriesUse use, PieceMarks marks) throws IOException {
-        for (Map.Entry<BackupId, String> backup : use.tokens().entrySet()) {
-            control.throwIfStopped();
-            Optional<Manifest> manifest = readAgain(backup.getKey(), backup.getValue());
-            if (manifest.isEmpty()) {
+    /** Gives the series up if a manifest has changed. Its runs are known then only as some of those that the series uses. */
+    private void mark(SeriesUse use, List<ListedManifests.Result> readAgain, PieceMarks marks) throws IOException {
+        List<ShardList> lists = new ArrayList<>();
+        for (ListedManifests.Result read : readAgain) {
+            Optional<Manifest> same = read.manifest()
+                    .filter(found -> found.status().isBackup() && found.token().equals(use.tokens().get(read.id())));
+            if (same.isPresent()) {
+                same.get().tables().stream()
+                        .flatMap(table -> table.shards().stream())
+                        .forEach(shard -> lists.add(new ShardList(read.id(), shard)));
+            } else if (marked.remove(use.series())) {
                 control.log("the used piece groups of series " + use.series() + " stay whole for now: backup "
-                        + backup.getKey().clientId() + " has just been deleted, or its manifest has become unreadable");
-                return false;
+                        + read.id().clientId() + " has just been deleted, or its manifest has become unreadable");
             }
-            mark(use.series(), manifest.get(), marks);
         }
-        return true;
-    }
-
-    private Optional<Manifest> readAgain(BackupId id, String token) throws IOException {
-        try {
-            return repository
-                    .manifests()
-                    .readOrMalformed(id)
-                    .filter(found -> found.status().isBackup() && found.token().equals(token));
-        } catch (BadManifestException e) {
-            return Optional.empty();
+        if (marked.contains(use.series())) {
+            PieceStore pieces = repository.pieces();
+            List<Optional<String>> failures =
+                    repository.requests().atMost(MAX_OPEN_LISTS).map(lists, list -> mark(pieces, list.shard(), marks));
+            for (int i = 0; i < lists.size(); i++) {
+                ShardList list = lists.get(i);
+                failures.get(i).ifPresent(reason -> keepWhole(use.series(), list, reason));
+            }
         }
     }
 
-    private void mark(SeriesId series, Manifest backup, PieceMarks marks) throws IOException {
-        PieceStore pieces = repository.pieces();
-        List<Callable<Optional<UnreadList>>> work = new ArrayList<>();
-        backup.tables().stream()
-                .flatMap(table -> table.shards().stream())
-                .forEach(shard -> work.add(() -> mark(pieces, shard, marks)));
-        List<UnreadList> unread =
-                BackupRepository.requestThreads("sweep", context.parallelShards()).runIo(work).stream()
-                        .flatMap(Optional::stream)
-                        .toList();
-        for (UnreadList list : unread) {
-            list.shard().pieces().orElseThrow().runs().forEach(run -> wholeRuns.add(run.value()));
-        }
-        if (!unread.isEmpty() && withUnreadList.add(backup.id())) {
+    private void keepWhole(SeriesId series, ShardList unread, String reason) {
+        unread.shard().pieces().orElseThrow().runs().forEach(run -> wholeRuns.add(run.value()));
+        if (withUnreadList.add(unread.backup())) {
             control.log("some piece groups of series " + series + " stay whole: a piece list of backup "
-                    + backup.id().clientId() + " is unusable (" + unread.get(0).reason()
+                    + unread.backup().clientId() + " is unusable (" + reason
                     + "). Verify that backup, unless it has just been deleted");
         }
     }
 
-    /** Called by several threads. The marks of a list that turns out to be damaged only keep more. */
-    private Optional<UnreadList> mark(PieceStore pieces, ManifestShard shard, PieceMarks marks) throws IOException {
+    /** Returns why the list is unusable, if it is. Its marks then only keep more. Called by several threads. */
+    private Optional<String> mark(PieceStore pieces, ManifestShard shard, PieceMarks marks) throws IOException {
         control.throwIfStopped();
         try (PieceList list = pieces.listUnchecked(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
@@ -155,12 +147,12 @@ final class UsedPieces {
             }
             return Optional.empty();
         } catch (CorruptArchiveException e) {
-            return Optional.of(new UnreadList(shard, String.valueOf(e.getMessage())));
+            return Optional.of(String.valueOf(e.getMessage()));
         } catch (StoreException e) {
             if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
                 throw e;
             }
-            return Optional.of(new UnreadList(shard, e.reason()));
+            return Optional.of(e.reason());
         }
     }
 

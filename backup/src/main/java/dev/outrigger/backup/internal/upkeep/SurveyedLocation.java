@@ -53,11 +53,15 @@ final class SurveyedLocation {
 
     synchronized void startIfDue() {
         long changes = services.metrics().at(location).changes();
-        boolean isDue = changes != surveyedChanges || services.nanoTime().getAsLong() - dueAt >= 0;
+        boolean isOld = services.nanoTime().getAsLong() - dueAt >= 0;
+        boolean isDue = changes != surveyedChanges || isOld;
         // A new change record waits neither for a collection nor for the end of its backup, which may be that of
         // another member.
         long records = services.repositories().writtenChanges();
         if (!closed && running.isEmpty() && (records != surveyedRecords || (isDue && !isCollected()))) {
+            if (isOld && last.isPresent()) {
+                services.metrics().at(location).ownBackups().forget();
+            }
             Thread thread = new Thread(this::survey, "outrigger-backup-upkeep");
             thread.setDaemon(true);
             thread.start();

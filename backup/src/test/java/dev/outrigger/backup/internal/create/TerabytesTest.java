@@ -20,7 +20,6 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.internal.pieces.PieceList;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.spi.BackupSource;
@@ -161,7 +160,7 @@ class TerabytesTest {
             RetentionRule keepLast = new RetentionRule(TestLocation.RULE, 1, Optional.empty());
             List<BackupId> expired =
                     new BackupExpiration(context, repository, JobControl.NONE).run(Optional.of(keepLast));
-            new GarbageCollection(context, repository, new VersionMap(), TestLocation.jobs(), JobControl.NONE)
+            new GarbageCollection(context, repository, TestLocation.jobs(), JobControl.NONE)
                     .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
             return expired;
         }

@@ -84,6 +84,7 @@ class BackupExpirationTest {
 
     @Test
     void manifestsAreReadAtTheSameTime() throws Exception {
+        location.store.allowParallelRequests(4);
         CountDownLatch both = new CountDownLatch(2);
         MemoryStore store = location.store.newClient();
         store.setHook(new MemoryStore.Hook() {

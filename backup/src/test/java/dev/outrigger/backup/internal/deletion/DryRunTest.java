@@ -6,7 +6,6 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +62,7 @@ class DryRunTest {
     private GcResult collect(BackupRepository at) throws IOException {
         List<BackupId> expired = new BackupExpiration(location.context(), at, JobControl.NONE)
                 .run(Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())));
-        return new GarbageCollection(location.context(), at, new VersionMap(), TestLocation.jobs(), JobControl.NONE)
+        return new GarbageCollection(location.context(), at, TestLocation.jobs(), JobControl.NONE)
                 .run(Optional.empty(), expired);
     }
 

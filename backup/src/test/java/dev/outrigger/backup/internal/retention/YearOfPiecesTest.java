@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.retention;
 
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.repository.KnownTombstones;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
@@ -18,7 +20,6 @@ import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.restore.DirectRestore;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.verify.Scrub;
@@ -89,7 +90,7 @@ class YearOfPiecesTest {
 
     private final Map<String, List<Integer>> numbersByBackup = new HashMap<>();
     private final ListReading.History sweeps = new ListReading.History();
-    private final VersionMap tombstones = new VersionMap();
+    private final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
     private final Traffic traffic = new Traffic();
     private TestLocation location;
     private BackupContext context;
@@ -185,12 +186,12 @@ class YearOfPiecesTest {
         BackupExpiration expiration = new BackupExpiration(context, repository, JobControl.NONE);
         List<BackupId> expired = expiration.run(RetentionRule.of(POLICY));
         if (daily) {
-            new GarbageCollection(context, repository, tombstones, TestLocation.jobs(), JobControl.NONE)
+            new GarbageCollection(context, repository.knowing(tombstones), TestLocation.jobs(), JobControl.NONE)
                     .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
         } else {
             ListReading reading = sweeps.afterBackup(repository.location(), context.writer());
             new BackupDeletion(context, repository)
-                    .finish(expired, expiration.newestSeries(), reading, JobControl.NONE);
+                    .finish(expired, expiration.newestMember().map(SeriesFile.Member::series), reading, JobControl.NONE);
         }
     }
 

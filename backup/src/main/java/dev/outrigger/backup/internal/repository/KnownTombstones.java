@@ -1,0 +1,63 @@
+package dev.outrigger.backup.internal.repository;
+
+import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.context.StoreWatch;
+import java.time.Duration;
+import java.io.IOException;
+import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.Map;
+import dev.outrigger.backup.internal.context.Interrupts;
+import java.util.concurrent.ConcurrentHashMap;
+/**
+ * The versions of the final tombstones that a process has read. Tombstones stay for ever, so each is read only once. One is recognized only
+ * by the version that a new listing shows, so a manifest that somebody has put back is read again. Safe for use by many threads.
+ */
+public final class KnownTombstones {
+
+    private static final long DELETED = 0;
+    private static final long ABORTED = 1;
+
+    private final VersionMap versions = new VersionMap();
+    private final Map<VersionMap.Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
+    private final Duration patience;
+
+    /** @param patience how long a reader waits for the answer to another one, whose request may hang */
+    public KnownTombstones(Duration patience) {
+        this.patience = patience;
+    }
+
+    Optional<ManifestStatus> find(VersionMap.Key version) {
+        OptionalLong known = versions.get(version);
+        return known.isEmpty()
+                ? Optional.empty()
+                : Optional.of(known.getAsLong() == ABORTED ? ManifestStatus.ABORTED : ManifestStatus.DELETED);
+    }
+
+    void add(VersionMap.Key version, ManifestStatus status) {
+        versions.put(version, status == ManifestStatus.ABORTED ? ABORTED : DELETED);
+    }
+
+    /**
+     * Announces a read, or waits for the thread that has done so. The cleanup at the start and the first list run side by side.
+     *
+     * @return what the caller must run after its read
+     */
+    Runnable awaitTurn(VersionMap.Key version) throws IOException {
+        CountDownLatch own = new CountDownLatch(1);
+        CountDownLatch other = beingRead.putIfAbsent(version, own);
+        try {
+            if (other != null && !StoreWatch.current().call(() -> other.await(patience.toNanos(), TimeUnit.NANOSECONDS))) {
+                beingRead.remove(version, other); // Nobody else need wait for that request.
+            }
+        } catch (InterruptedException e) {
+            throw Interrupts.toIoException(e);
+        }
+        return () -> {
+            beingRead.remove(version, own);
+            own.countDown();
+        };
+    }
+}

@@ -1,0 +1,63 @@
+package dev.outrigger.backup.internal.repository;
+
+import java.util.List;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.TreeSet;
+import java.util.Optional;
+import dev.outrigger.backup.store.StoredObject;
+import java.util.function.Function;
+import dev.outrigger.backup.store.ObjectName;
+import java.util.NavigableSet;
+import java.io.IOException;
+import java.util.Map;
+import dev.outrigger.backup.store.ObjectStore;
+/** Finds length and version of many files with few requests. */
+final class ListedObjects {
+
+    private static final int PAGE = 1_000;
+
+    /** A bucket bills a page like a dozen requests for single files, and pages wait for each other. */
+    private static final int MIN_NAMES_PER_PAGE = 10;
+
+    /** The metadata and the shards of even a small backup are far apart. */
+    private static final int FREE_PAGES = 3;
+
+    private ListedObjects() {}
+
+    /**
+     * Lists only the pages on which the names are, and gives up if other files spread them over too many. So a file may exist although the
+     * result lacks it.
+     */
+    static Map<ObjectName, StoredObject> find(ObjectStore store, Collection<ObjectName> names) throws IOException {
+        Map<ObjectName, StoredObject> found = new HashMap<>();
+        NavigableSet<String> wanted = new TreeSet<>();
+        Function<ObjectName, Optional<StoredObject>> quick = store.quickLookup();
+        for (ObjectName name : names) {
+            quick.apply(name).ifPresentOrElse(object -> found.put(name, object), () -> wanted.add(name.value()));
+        }
+        if (!found.isEmpty()) { // This is a directory, which each page would read as a whole.
+            return found;
+        }
+        for (int pages = 0; !wanted.isEmpty() && pages < FREE_PAGES + names.size() / MIN_NAMES_PER_PAGE; pages++) {
+            String first = wanted.first();
+            List<StoredObject> page =
+                    store.list(commonPrefix(first, wanted.last()), first.substring(0, first.length() - 1), PAGE);
+            page.stream()
+                    .filter(object -> wanted.contains(object.name().value()))
+                    .forEach(object -> found.put(object.name(), object));
+            String end = page.size() < PAGE ? wanted.last() : page.get(PAGE - 1).name().value();
+            wanted.headSet(end, true).clear();
+        }
+        return found;
+    }
+
+    /** Is no longer than the text after which the listing begins, since some stores want that text to have the prefix. */
+    private static String commonPrefix(String first, String last) {
+        int length = 0;
+        while (length < Math.min(first.length() - 1, last.length()) && first.charAt(length) == last.charAt(length)) {
+            length++;
+        }
+        return first.substring(0, length);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.outrigger.backup.internal.series;
+
+import java.util.List;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import java.util.Optional;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
+import java.util.concurrent.atomic.AtomicLong;
+import dev.outrigger.backup.internal.names.BackupId;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.names.RunId;
+/**
+ * What one listing tells about the series of a new backup. A {@link Sweep} would also read the manifest of each member.
+ *
+ * @param bytes the total length of the pieces of the series
+ * @param needsSweep whether attempts at the backup may have left pieces or unfinished writes
+ */
+public record PieceCount(long bytes, boolean needsSweep) {
+
+    public static PieceCount of(BackupRepository repository, SeriesFile.Member backup) throws IOException {
+        Set<RunId> used = usedRuns(repository, backup.id());
+        PieceStore pieces = repository.pieces();
+        AtomicLong bytes = new AtomicLong();
+        AtomicBoolean hasUnused = new AtomicBoolean();
+        pieces.forEach(List.of(backup.series()), (name, length) -> {
+            bytes.addAndGet(length);
+            // The backup that has written a run uses all of it, or none.
+            if (name.writer().equals(backup.id()) && !used.contains(name.run())) {
+                hasUnused.set(true);
+            }
+        });
+        return new PieceCount(bytes.get(), hasUnused.get()
+                || pieces.unfinished().stream().map(Sweep::writerOf).anyMatch(Optional.of(backup)::equals));
+    }
+
+    private static Set<RunId> usedRuns(BackupRepository repository, BackupId id) throws IOException {
+        try {
+            return repository.manifests().readOrMalformed(id).stream().flatMap(Manifest::runs).collect(Collectors.toSet());
+        } catch (BadManifestException e) {
+            return Set.of(); // The sweep reports it.
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package dev.outrigger.backup;
+
+import org.junit.jupiter.api.AfterEach;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.Duration;
+import dev.outrigger.backup.internal.names.SeriesId;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import dev.outrigger.backup.store.StoreCapabilities;
+import java.util.stream.Stream;
+import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import java.io.IOException;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import java.util.Optional;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.jobs.GcTask;
+import dev.outrigger.backup.internal.names.BackupId;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.outrigger.backup.internal.names.PieceName;
+import java.util.List;
+import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static org.awaitility.Awaitility.await;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.RequestRounds;
+import dev.outrigger.backup.store.RequestRounds.Request;
+import dev.outrigger.http.Method;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** The requests of a node's cleanups: after a backup, and at a restart. */
+class CleanupRequestsTest {
+
+    private static final String MANIFEST = "-cluster-metadata.json";
+
+    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+    private BackupPolicy policy = BackupPolicy.at(TEST_LOCATION).keepLast(200).keepDaily(7).incremental(100);
+    private TestNode node;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws IOException {
+        node = new TestNode(directory, builder -> builder.policy(policy));
+        node.start();
+        awaitCleanups();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        node.close();
+    }
+
+    /** Returns the series. */
+    private String backUp(int number) {
+        node.clock.advance(Duration.ofMinutes(1));
+        String body = TestNode.backupRequest("b" + number, "\"rule\":\"default\"");
+        String answer = TestNode.awaitResponse(node.send(Method.POST, "/backup", body));
+        awaitCleanups();
+        return TestNode.json(answer).string("series");
+    }
+
+    private void awaitCleanups() {
+        await().until(() -> node.jobs("gc").stream().allMatch(job -> job.string("state").equals("completed")));
+    }
+
+    /** The store takes one request at a time, so the job sends all on its own thread. */
+    private List<Request> cleanupAfter(int backup) {
+        requests.clear();
+        node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) {
+                if (Stream.of(new Throwable().getStackTrace()).anyMatch(frame -> frame.getClassName().equals(GcTask.class.getName()))) {
+                    requests.add(new Request(operation, name));
+                }
+            }
+        });
+        backUp(backup);
+        node.store().setHook(StoreHooks.NONE);
+        return List.copyOf(requests);
+    }
+
+    private static List<String> readManifests(List<Request> all) {
+        return all.stream()
+                .filter(request -> request.operation() == Operation.READ && request.name().endsWith(MANIFEST))
+                .map(request -> request.name().replace(MANIFEST, ""))
+                .toList();
+    }
+
+    private void addTombstones(String series, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            BackupId id = new BackupId("gone" + i);
+            Manifest tombstone = new Manifest(id, Instant.EPOCH, Optional.empty(), TestLocation.PRODUCT, "token", ManifestStatus.DELETED,
+                    new StoreCapabilities(false, false), "", List.of(), Optional.empty(), Optional.empty());
+            node.store().replace(new ObjectName(id + MANIFEST), ManifestSigner.NONE.codec().encode(tombstone));
+            node.store().pieces().replace(new SeriesFile.Member(new SeriesId(series), id).file(), new byte[0]);
+        }
+    }
+
+    @Test
+    void aCleanupThatDeletesNothingCostsTheSameAtPositions2And100() throws IOException {
+        String series = backUp(1);
+        List<Request> early = cleanupAfter(2);
+        IntStream.rangeClosed(3, 9).forEach(this::backUp);
+        addTombstones(series, 90);
+
+        List<Request> late = cleanupAfter(10);
+System.out.println("MEASURE "+early+"\nMEASURE "+late);
+        assertThat(readManifests(late)).containsOnly("b10");
+        assertThat(withoutResults(late)).hasSameSizeAs(withoutResults(early)).noneMatch(request -> request.name().contains("-member"));
+    }
+
+    private static List<Request> withoutResults(List<Request> all) {
+        return all.stream().filter(request -> !request.toString().matches("LIST b\\d+-cluster-")).toList();
+    }
+
+    @Test
+    void aCleanupReadsEachManifestAfreshBeforeItDeletes() throws Exception {
+        policy = BackupPolicy.at(TEST_LOCATION).keepLast(2).incremental(100);
+        node.restart();
+        backUp(1);
+        backUp(2);
+        node.store().changeUnnoticed(new ObjectName("b2" + MANIFEST), new byte[1]);
+
+        backUp(3);
+
+        assertThat(node.stored("b1").manifest().map(Manifest::status)).contains(ManifestStatus.COMPLETED);
+    }
+
+    @Test
+    void piecesThatAnAttemptHasLeftAreRemovedAfterItsBackup() throws IOException {
+        SeriesId series = new SeriesId(backUp(1));
+        ObjectName left = node.store().pieces().list(PieceName.prefix(series), "", 1).stream()
+                .map(piece -> PieceName.parse(piece.name()).orElseThrow())
+                .map(piece -> piece.file().value().replace("~b1~", "~b2~").replace(piece.run().value(), "abcdefghijkm"))
+                .map(ObjectName::new)
+                .findFirst()
+                .orElseThrow();
+        node.store().pieces().replace(left, new byte[1]);
+
+        backUp(2);
+
+        assertThat(node.store().pieces().stat(left)).isEmpty();
+    }
+
+    @Test
+    void aRestartAndTheFirstListReadEachTombstoneOnceAndInParallel() throws Exception {
+        policy = BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(100);
+        node.restart();
+        backUp(1);
+        addTombstones(backUp(2), 320); // The tombstone of b1 is still in the index.
+
+        try (RequestRounds recorded = RequestRounds.at(node.store())) {
+            node.restart();
+            assertThat(TestNode.json(node.get("/backups?location=" + TEST_LOCATION)).objects("backups"))
+                    .extracting(backup -> backup.string("backup_id"))
+                    .containsExactly("b2");
+            awaitCleanups();
+System.out.println("MEASURE restart "+recorded.requests().size()+" "+recorded.rounds().size());
+            assertThat(readManifests(recorded.requests())).filteredOn(id -> !id.equals("b2")).hasSize(321).doesNotHaveDuplicates();
+            assertThat(recorded.rounds()).hasSizeLessThan(120);
+        }
+    }
+}
