@@ -17,7 +17,7 @@ class SeriesNode {
                 .open();
         Backups backups = Backups.builder("node-1", "series-node", "1.0", tables, tables, home.resolve("ops"))
                 .root(location)
-                .policy(BackupPolicy.at(location).incremental(100))
+                .policy(BackupPolicy.at(location).incremental(Integer.parseInt(arguments[1])))
                 .settings(Settings.of(Map.of("backup-signing-key-file", home + "/key")))
                 .open();
         try (OpsSidecar sidecar = OpsSidecar.builder("node-1")

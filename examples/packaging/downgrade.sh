@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds earlier releases from the history of the project. The node and the tool of each must verify and restore a series that today's code has
 # written with skipped files, and from which it has removed single pieces. Then both versions continue that series and delete from it.
-# Needs the whole history.
+# Each must also keep and restore a series that is longer than it allows itself. Needs the whole history.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -24,12 +24,12 @@ build() (
     cp backup/tool/target/outrigger-backup-tool.jar ../tool.jar
 )
 
-# start NAME VERSION: starts the node with the jars of a build.
+# start NAME VERSION [LENGTH]: starts the node with the jars of a build, and that length of a series.
 start() {
     rm -f "$work/input"
     mkfifo "$work/input"
     : >"$work/node.log"
-    java --class-path "$work/$1/jars/*" "$work/$1/SeriesNode.java" "$home" <"$work/input" >"$work/node.log" 2>&1 &
+    java --class-path "$work/$1/jars/*" "$work/$1/SeriesNode.java" "$home" "${3:-100}" <"$work/input" >"$work/node.log" 2>&1 &
     node=$!
     exec 3>"$work/input"
     await 'is open' cat "$work/node.log"
@@ -136,6 +136,38 @@ continue_with_today() {
     stop
 }
 
+# Each backup adds a file with a piece of its own, so the last one uses more than 100 piece groups.
+write_long_series() {
+    local number
+    mkdir -p "$home"/{data,backups}
+    head --bytes 32 /dev/urandom >"$home/key"
+    start today "$version" 1000
+    for number in {1..105}; do
+        echo "$number" >"$home/data/$number.sst"
+        truncate --size 1M "$home/data/$number.sst"
+        expect "$(post /backup "\"backup_id\":\"b$number\",\"rule\":\"default\"")" '"status":"completed"'
+    done
+    cp -R "$home/data" "$home/b105"
+    expect "$(cat "$home"/backups/*-b105*.pieces)" '~b1~'
+    stop
+    mv "$home" "$work/long"
+}
+
+# keep_long_series VERSION
+keep_long_series() {
+    local before
+    rm -rf "$home"
+    cp -R "$work/long" "$home"
+    before=$(stored_pieces)
+    start "$1" "$1"
+    expect "$(result "$(post /gc)")" '"orphans":0'
+    [[ $(stored_pieces) == "$before" ]] || fail "the cleanup of $1 has removed pieces of a long series"
+    delete b1
+    check "$1" b105
+    expect "$(post /backup '"backup_id":"next","rule":"default"')" '"status":"completed"'
+    stop
+}
+
 # downgrade_to VERSION COMMIT: takes the source of the node from the standard input.
 downgrade_to() {
     git cat-file -e "$2^{commit}" || fail "commit $2: not found (expected: a clone with the whole history; run git fetch --unshallow)"
@@ -145,10 +177,12 @@ downgrade_to() {
     write_series
     continue_with_release "$1"
     continue_with_today
+    keep_long_series "$1"
 }
 
 link_repository
 git ls-files -z --cached --others --exclude-standard | tar --create --null --ignore-failed-read --files-from - | build today "$version"
 cp examples/packaging/SeriesNode.java "$work/today"
+write_long_series
 downgrade_to 0.4.0 959f1246 < <(sed '/\.immutable(/d' examples/packaging/SeriesNode.java)
 downgrade_to 0.5.0 2eafda76 <examples/packaging/SeriesNode.java

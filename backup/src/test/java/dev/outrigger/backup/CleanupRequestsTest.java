@@ -109,13 +109,13 @@ class CleanupRequestsTest {
         addTombstones(series, 90);
 
         List<Request> late = cleanupAfter(10);
-System.out.println("MEASURE "+early+"\nMEASURE "+late);
         assertThat(readManifests(late)).containsOnly("b10");
-        assertThat(withoutResults(late)).hasSameSizeAs(withoutResults(early)).noneMatch(request -> request.name().contains("-member"));
+        assertThat(withoutPages(late)).hasSameSizeAs(withoutPages(early)).noneMatch(request -> request.name().contains("-member"));
     }
 
-    private static List<Request> withoutResults(List<Request> all) {
-        return all.stream().filter(request -> !request.toString().matches("LIST b\\d+-cluster-")).toList();
+    /** Leaves out further pages, which have only ten names here, and the listings of verification results. */
+    private static List<Request> withoutPages(List<Request> all) {
+        return all.stream().filter(request -> !request.toString().matches("LIST ( after .*|b\\d+-cluster-)")).toList();
     }
 
     @Test
@@ -160,9 +160,8 @@ System.out.println("MEASURE "+early+"\nMEASURE "+late);
                     .extracting(backup -> backup.string("backup_id"))
                     .containsExactly("b2");
             awaitCleanups();
-System.out.println("MEASURE restart "+recorded.requests().size()+" "+recorded.rounds().size());
             assertThat(readManifests(recorded.requests())).filteredOn(id -> !id.equals("b2")).hasSize(321).doesNotHaveDuplicates();
-            assertThat(recorded.rounds()).hasSizeLessThan(120);
+            assertThat(recorded.rounds()).filteredOn(round -> !readManifests(round).isEmpty()).hasSizeLessThan(80);
         }
     }
 }

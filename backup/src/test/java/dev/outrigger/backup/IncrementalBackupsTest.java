@@ -296,8 +296,8 @@ class IncrementalBackupsTest {
     void aPolicyTakesTwoToAHundredBackupsAndKeepsTheNumber() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> POLICY.incremental(1))
-                .withMessage("incremental: 1 (expected: 2 to 100 backups in a series)");
-        assertThatIllegalArgumentException().isThrownBy(() -> POLICY.incremental(101));
+                .withMessage("incremental: 1 (expected: 2 to 1000 backups in a series)");
+        assertThatIllegalArgumentException().isThrownBy(() -> POLICY.incremental(1_001));
         Duration day = Duration.ofDays(1);
         assertThat(POLICY.rule("other")
                         .backupEvery(day, day)

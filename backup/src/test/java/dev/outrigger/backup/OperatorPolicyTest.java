@@ -133,7 +133,7 @@ class OperatorPolicyTest {
         keep-for=30         | backup-keep-for    | the unit is not clear
         keep-for=6m         | backup-keep-for    | the unit is not clear
         keep-for=14d        | keep for           | Set backup-at
-        incremental=true    | backup-incremental | 2 to 100
+        incremental=true    | backup-incremental | 2 to 1000
         paused=maybe        | backup-paused      | true or false
         location=s3://other | backup-location    | backup-roots
         latest-delay=5s     | backup-latest-delay| a minute

@@ -81,7 +81,7 @@ public enum Setting {
     /** How many yearly backups are kept. */
     BACKUP_KEEP_YEARLY("a whole number of years >= 0, or none"),
     /** How many incremental backups share their data at most. */
-    BACKUP_INCREMENTAL("the number of backups in a series, 2 to 100, or none"),
+    BACKUP_INCREMENTAL("the number of backups in a series, 2 to 1000, or none"),
     /** Whether schedules and retention rules are paused. */
     BACKUP_PAUSED("true or false"),
     /** Whether a node with new data stays unready until it knows that it needs no restore. */

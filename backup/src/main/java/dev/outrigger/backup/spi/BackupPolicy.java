@@ -44,7 +44,7 @@ public record BackupPolicy(
         KeptPeriods keepPeriods) {
 
     private static final String DEFAULT_RULE = "default";
-    private static final int MAX_SERIES_LENGTH = 100;
+    private static final int MAX_SERIES_LENGTH = 1_000;
     private static final Duration MIN = Duration.ofSeconds(1);
 
     /** A hundred years. Longer durations could exceed the range of time values. */
@@ -381,9 +381,10 @@ public record BackupPolicy(
      *
      * <p>The backups of one series share pieces, and the next series shares nothing with it. One damaged piece can cost
      * all backups of its series, so keep backups for longer than a series lasts. {@code BackupsBuilder.open()} logs a
-     * warning if the policy does not.
+     * warning if the policy does not. Each series begins with an upload of everything, so frequent backups need long
+     * series: 100 hourly backups last only four days.
      *
-     * @param n the largest number of backups in a series, 2 to 100
+     * @param n the largest number of backups in a series, 2 to 1,000
      * @throws IllegalArgumentException if the number is out of range
      */
     public BackupPolicy incremental(int n) {

@@ -35,6 +35,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     /** Whether the hosts of all members can open shards beside the live ones. */
     private boolean opened = true;
 
+    private int maxRuns;
     private long finishedBytes;
     private long reportedBytes;
 
@@ -58,6 +59,7 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     boolean run(ManifestTable table) throws IOException, RejectedRequestException {
         recipients = table.recipients();
         series = table.series();
+        maxRuns = table.shards().stream().flatMap(shard -> shard.pieces().stream()).mapToInt(pieces -> pieces.runs().size()).max().orElse(0);
         try {
             new ShardAssignments(members, table.name(), table.shardIds()).run(this, control);
             return opened;
@@ -86,8 +88,8 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     }
 
     @Override
-    public boolean isIncremental() {
-        return series.isPresent();
+    public int maxRuns() {
+        return maxRuns;
     }
 
     @Override

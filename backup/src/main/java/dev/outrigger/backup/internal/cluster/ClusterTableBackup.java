@@ -168,9 +168,11 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 false);
     }
 
+    /** Each backup of a series can add one run to a shard. */
     @Override
-    public boolean isIncremental() {
-        return attempt.series().isPresent();
+    public int maxRuns() {
+        BackupRequest request = attempt.request();
+        return request.rule().map(rule -> attempt.context().pieces().seriesLength().applyAsInt(request.location(), rule)).orElse(0);
     }
 
     /** Accepts shards only if the location has what the member has written. */

@@ -31,6 +31,9 @@ final class ShardAssignments {
     /** Ends a backup whose members fail again and again. */
     private static final int MAX_FAILURES = 3;
 
+    /** They take less than half of the result of a job. */
+    private static final int MAX_RUNS_PER_REQUEST = 8_000;
+
     /** A longer name would push the cause out of an error that is cut. */
     private static final int MAX_NAME_CHARS = 120;
 
@@ -159,8 +162,8 @@ final class ShardAssignments {
     /** What the shards are assigned for. */
     interface Work {
 
-        /** Tells whether the shards are in pieces. */
-        boolean isIncremental();
+        /** Returns how many runs of pieces a shard can have; 0 if the shards are whole. */
+        int maxRuns();
 
         /**
          * Creates one request.
@@ -254,13 +257,19 @@ final class ShardAssignments {
         requireLeaderInTime();
         for (Map.Entry<NodeAddress, List<Integer>> entry : assignable.entrySet()) {
             List<Integer> shards = entry.getValue();
-            // The result of such a shard has up to 100 runs, and all results must fit into the record of a job.
-            int most = ShardBackupRequest.MAX_SHARDS / (work.isIncremental() ? 4 : 1);
+            int most = shardsPerRequest(work.maxRuns());
             for (int from = 0; from < shards.size(); from += most) {
                 List<Integer> batch = shards.subList(from, Math.min(shards.size(), from + most));
                 assign(entry.getKey(), work.request(batch, batch.stream().anyMatch(everAssigned::contains)));
             }
         }
+    }
+
+    /** The result of a request names the runs of each shard, and must fit into the record of a job. */
+    static int shardsPerRequest(int maxRuns) {
+        return maxRuns == 0
+                ? ShardBackupRequest.MAX_SHARDS
+                : Math.max(1, Math.min(ShardBackupRequest.MAX_SHARDS / 4, MAX_RUNS_PER_REQUEST / maxRuns));
     }
 
     private void assign(NodeAddress member, ShardBackupRequest request) throws MemberFailedException {

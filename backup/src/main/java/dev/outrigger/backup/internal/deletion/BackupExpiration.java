@@ -127,6 +127,7 @@ public final class BackupExpiration {
             reportUnreadBackups(e);
             throw e;
         }
+        writerBackups.remember();
         foundForeign = backups.stream().anyMatch(WriterBackup::isForeign);
         newestMember = writerBackups.newestMember();
         writerBackups.removeUnusedEntries();

@@ -81,6 +81,7 @@ public final class WriterBackups {
     /** The results of verifications when the backups were read. */
     private Map<BackupId, List<VerificationName>> results = Map.of();
 
+    private final Map<StoredObject, Summary> latest = new HashMap<>();
     private List<Listed> listed = List.of();
     private boolean needsTimes;
     private boolean isFresh = true;
@@ -184,10 +185,14 @@ public final class WriterBackups {
             remembered.forget();
             throw malformed.get();
         }
-        Map<StoredObject, Summary> latest = new HashMap<>();
+        latest.clear();
         found.forEach((each, summary) -> versionUnlessDamaged(each).ifPresent(version -> latest.put(version, summary)));
-        remembered.replace(latest);
         return found;
+    }
+
+    /** Saves later readers the manifests that were read. */
+    public void remember() {
+        remembered.replace(Map.copyOf(latest));
     }
 
     /** A bad result names damaged tables, or the manifest may have rotted without a new version. */

@@ -47,7 +47,6 @@ class ParallelRemovalTest {
 
         try (RequestRounds recorded = RequestRounds.at(location.store)) {
             assertThat(deletion.finish(ID, JobControl.NONE).files()).isEqualTo(SHARDS + 1);
-System.out.println("MEASURE 64 "+recorded.requests().size()+" "+recorded.rounds().size());
             Request metadata = new Request(Operation.DELETE, "wide-b1-metadata.json");
             assertThat(recorded.requests())
                     .filteredOn(request -> request.operation() != Operation.LIST && request.name().contains("wide"))
@@ -66,7 +65,6 @@ System.out.println("MEASURE 64 "+recorded.requests().size()+" "+recorded.rounds(
 
         try (RequestRounds recorded = RequestRounds.at(location.store)) {
             assertThat(deletion.finish(ids, Optional.empty(), JobControl.NONE).deleted()).isEqualTo(ids);
-System.out.println("MEASURE 16 "+recorded.requests().size()+" "+recorded.rounds().size());
             assertThat(recorded.rounds()).hasSizeLessThan(4 * ids.size());
         }
     }

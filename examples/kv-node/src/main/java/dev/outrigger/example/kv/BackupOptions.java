@@ -61,7 +61,7 @@ public record BackupOptions(
     private static final int MAX_MINUTES = 60 * 24 * 366;
     private static final int MAX_KEPT = 100_000;
     private static final int MIN_SERIES = 2;
-    private static final int MAX_SERIES = 100;
+    private static final int MAX_SERIES = 1_000;
     private static final Pattern URL = Pattern.compile("(?i)\\s*(file:/|\\w+://)");
     private static final SecretKey ACCESS_KEY = new SecretKey("s3.access_key");
     private static final SecretKey SECRET_KEY = new SecretKey("s3.secret_key");

@@ -54,7 +54,7 @@ public record Options(
               --backup-minutes N    make a backup at the first root every N minutes, or 6h or 1d (default: 0, none)
               --backup-keep N       how many of these backups to keep (default: 14)
               --backup-incremental N
-                                    these backups store only what has changed, in series of N, 2 to 100; keep more
+                                    these backups store only what has changed, in series of N, 2 to 1000; keep more
                                     than N (default: full backups)
               --prove-minutes N     run a test restore of the newest backup every N minutes (default: 0, never)
               --backup-signing-key-file FILE

@@ -132,9 +132,9 @@ class OptionsTest {
             value = {
                 "--backup-keep 0 | --backup-keep: '0' (expected: 1 to 100000)",
                 "--backup-incremental 7 | --backup-incremental: without a schedule (expected: --backup-minutes too, since only the backups of its retention rule are incremental)",
-                "--backup-minutes 5 --backup-incremental 1 | --backup-incremental: '1' (expected: 2 to 100)",
-                "--backup-minutes 5 --backup-incremental 101 | --backup-incremental: '101' (expected: 2 to 100)",
-                "--backup-minutes 5 --backup-incremental true | --backup-incremental: 'true' (expected: 2 to 100)",
+                "--backup-minutes 5 --backup-incremental 1 | --backup-incremental: '1' (expected: 2 to 1000)",
+                "--backup-minutes 5 --backup-incremental 1001 | --backup-incremental: '1001' (expected: 2 to 1000)",
+                "--backup-minutes 5 --backup-incremental true | --backup-incremental: 'true' (expected: 2 to 1000)",
                 "--backup-incremental --backup-minutes 5 | --backup-incremental: the value is missing",
                 "--backup-recipient age1x | --backup-recipient: without a signing key (expected: --backup-signing-key-file too, since encryption does not prove who wrote a backup)",
                 "--backup-accept-signing-key-file k | --backup-accept-signing-key-file: without the current key (expected: --backup-signing-key-file too)",

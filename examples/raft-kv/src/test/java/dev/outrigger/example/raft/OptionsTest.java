@@ -131,7 +131,7 @@ class OptionsTest {
                 "--cluster=a=h:1:2:3,b=h:4:2:6 | --cluster: h:2 twice (expected: each name and port once)",
                 "--token-file=t                | --peer-token-file: missing (expected: the token that nodes show each other)",
                 "--drain-seconds=-1            | --drain-seconds: '-1' (expected: 0 to 3600 whole seconds, such as 30, 30m or PT30M)",
-                "--backup-incremental=1        | --backup-incremental: '1' (expected: 2 to 100)",
+                "--backup-incremental=1        | --backup-incremental: '1' (expected: 2 to 1000)",
                 "--port=1                      | --port: unknown option (--help lists them)"
             })
     void whatIsWrongIsNamed(String argument, String message) {
