@@ -1,38 +1,39 @@
 package dev.outrigger.backup;
 
-import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.time.Duration;
-import dev.outrigger.backup.internal.names.SeriesId;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.io.TempDir;
-import dev.outrigger.backup.store.StoreCapabilities;
-import java.util.stream.Stream;
+import static dev.outrigger.backup.TestNode.TEST_LOCATION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import java.io.IOException;
-import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.internal.names.SeriesFile;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.internal.jobs.GcTask;
 import dev.outrigger.backup.internal.names.BackupId;
-import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.names.PieceName;
-import java.util.List;
-import static dev.outrigger.backup.TestNode.TEST_LOCATION;
-import static org.awaitility.Awaitility.await;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.RequestRounds;
 import dev.outrigger.backup.store.RequestRounds.Request;
+import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.http.Method;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The requests of a node's cleanups: after a backup, and at a restart. */
 class CleanupRequestsTest {
@@ -40,7 +41,8 @@ class CleanupRequestsTest {
     private static final String MANIFEST = "-cluster-metadata.json";
 
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-    private BackupPolicy policy = BackupPolicy.at(TEST_LOCATION).keepLast(200).keepDaily(7).incremental(100);
+    private BackupPolicy policy =
+            BackupPolicy.at(TEST_LOCATION).keepLast(200).keepDaily(7).incremental(100);
     private TestNode node;
 
     @BeforeEach
@@ -65,7 +67,8 @@ class CleanupRequestsTest {
     }
 
     private void awaitCleanups() {
-        await().until(() -> node.jobs("gc").stream().allMatch(job -> job.string("state").equals("completed")));
+        await().until(() ->
+                node.jobs("gc").stream().allMatch(job -> job.string("state").equals("completed")));
     }
 
     /** The store takes one request at a time, so the job sends all on its own thread. */
@@ -74,7 +77,8 @@ class CleanupRequestsTest {
         node.store().setHook(new MemoryStore.Hook() {
             @Override
             public void before(Operation operation, String name) {
-                if (Stream.of(new Throwable().getStackTrace()).anyMatch(frame -> frame.getClassName().equals(GcTask.class.getName()))) {
+                if (Stream.of(new Throwable().getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(GcTask.class.getName()))) {
                     requests.add(new Request(operation, name));
                 }
             }
@@ -86,7 +90,8 @@ class CleanupRequestsTest {
 
     private static List<String> readManifests(List<Request> all) {
         return all.stream()
-                .filter(request -> request.operation() == Operation.READ && request.name().endsWith(MANIFEST))
+                .filter(request ->
+                        request.operation() == Operation.READ && request.name().endsWith(MANIFEST))
                 .map(request -> request.name().replace(MANIFEST, ""))
                 .toList();
     }
@@ -94,9 +99,22 @@ class CleanupRequestsTest {
     private void addTombstones(String series, int count) throws IOException {
         for (int i = 0; i < count; i++) {
             BackupId id = new BackupId("gone" + i);
-            Manifest tombstone = new Manifest(id, Instant.EPOCH, Optional.empty(), TestLocation.PRODUCT, "token", ManifestStatus.DELETED,
-                    new StoreCapabilities(false, false), "", List.of(), Optional.empty(), Optional.empty());
-            node.store().replace(new ObjectName(id + MANIFEST), ManifestSigner.NONE.codec().encode(tombstone));
+            Manifest tombstone = new Manifest(
+                    id,
+                    Instant.EPOCH,
+                    Optional.empty(),
+                    TestLocation.PRODUCT,
+                    "token",
+                    ManifestStatus.DELETED,
+                    new StoreCapabilities(false, false),
+                    "",
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty());
+            node.store()
+                    .replace(
+                            new ObjectName(id + MANIFEST),
+                            ManifestSigner.NONE.codec().encode(tombstone));
             node.store().pieces().replace(new SeriesFile.Member(new SeriesId(series), id).file(), new byte[0]);
         }
     }
@@ -110,12 +128,16 @@ class CleanupRequestsTest {
 
         List<Request> late = cleanupAfter(10);
         assertThat(readManifests(late)).containsOnly("b10");
-        assertThat(withoutPages(late)).hasSameSizeAs(withoutPages(early)).noneMatch(request -> request.name().contains("-member"));
+        assertThat(withoutPages(late))
+                .hasSameSizeAs(withoutPages(early))
+                .noneMatch(request -> request.name().contains("-member"));
     }
 
     /** Leaves out further pages, which have only ten names here, and the listings of verification results. */
     private static List<Request> withoutPages(List<Request> all) {
-        return all.stream().filter(request -> !request.toString().matches("LIST ( after .*|b\\d+-cluster-)")).toList();
+        return all.stream()
+                .filter(request -> !request.toString().matches("LIST ( after .*|b\\d+-cluster-)"))
+                .toList();
     }
 
     @Test
@@ -136,7 +158,10 @@ class CleanupRequestsTest {
         SeriesId series = new SeriesId(backUp(1));
         ObjectName left = node.store().pieces().list(PieceName.prefix(series), "", 1).stream()
                 .map(piece -> PieceName.parse(piece.name()).orElseThrow())
-                .map(piece -> piece.file().value().replace("~b1~", "~b2~").replace(piece.run().value(), "abcdefghijkm"))
+                .map(piece -> piece.file()
+                        .value()
+                        .replace("~b1~", "~b2~")
+                        .replace(piece.run().value(), "abcdefghijkm"))
                 .map(ObjectName::new)
                 .findFirst()
                 .orElseThrow();
@@ -156,12 +181,18 @@ class CleanupRequestsTest {
 
         try (RequestRounds recorded = RequestRounds.at(node.store())) {
             node.restart();
-            assertThat(TestNode.json(node.get("/backups?location=" + TEST_LOCATION)).objects("backups"))
+            assertThat(TestNode.json(node.get("/backups?location=" + TEST_LOCATION))
+                            .objects("backups"))
                     .extracting(backup -> backup.string("backup_id"))
                     .containsExactly("b2");
             awaitCleanups();
-            assertThat(readManifests(recorded.requests())).filteredOn(id -> !id.equals("b2")).hasSize(321).doesNotHaveDuplicates();
-            assertThat(recorded.rounds()).filteredOn(round -> !readManifests(round).isEmpty()).hasSizeLessThan(80);
+            assertThat(readManifests(recorded.requests()))
+                    .filteredOn(id -> !id.equals("b2"))
+                    .hasSize(321)
+                    .doesNotHaveDuplicates();
+            assertThat(recorded.rounds())
+                    .filteredOn(round -> !readManifests(round).isEmpty())
+                    .hasSizeLessThan(80);
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.repository.KnownTombstones;
-import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +27,7 @@ import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.verify.Verification;
@@ -44,6 +43,7 @@ import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -191,11 +191,13 @@ public final class TestLocation {
     }
 
     public GarbageCollection garbageCollection(MemoryStore through, String... running) {
-        return new GarbageCollection(context(), repository(through).knowing(tombstones), jobs(running), new RecordingControl());
+        return new GarbageCollection(
+                context(), repository(through).knowing(tombstones), jobs(running), new RecordingControl());
     }
 
     public GarbageCollection dryCollection() {
-        return new GarbageCollection(context(), repository(store).dryRun().knowing(tombstones), jobs(), new RecordingControl());
+        return new GarbageCollection(
+                context(), repository(store).dryRun().knowing(tombstones), jobs(), new RecordingControl());
     }
 
     /** Returns a store that does not return an object, though it exists, until somebody replaces it. */

@@ -191,6 +191,22 @@ class UpkeepCheckTest {
     }
 
     @Test
+    void aManifestThatRotsIsNoticedBeforeTheDailyCleanupWhileBackupsGoOn() throws Exception {
+        start(POLICY.keepLast(10));
+        assertThat(check()).isEmpty();
+        operator.backUp("b1");
+        operator.advance(Duration.ofHours(4));
+        operator.backUp("b2");
+        assertThat(check()).isEmpty();
+
+        node.store().changeUnnoticed(new ObjectName("b1-cluster-metadata.json"), new byte[1]);
+        operator.advance(Duration.ofHours(3));
+        operator.backUp("b3");
+
+        assertThat(check()).contains("a manifest cannot be read");
+    }
+
+    @Test
     void moreDamageHidesNone() throws Exception {
         start(BackupPolicy.at(TEST_LOCATION));
         operator.backUp("b1", "b2");

@@ -368,7 +368,8 @@ final class SimulatedActions {
     private static void collect(
             SimulatedNode node, BackupContext context, BackupRepository repository, Optional<BackupId> unfinished)
             throws IOException {
-        new GarbageCollection(context, repository.knowing(node.tombstones), node::stateOf, JobControl.NONE).run(unfinished);
+        new GarbageCollection(context, repository.knowing(node.tombstones), node::stateOf, JobControl.NONE)
+                .run(unfinished);
     }
 
     /** Completes deletions, whoever has begun them. */

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.internal.archive.tar.Compression;
 import dev.outrigger.backup.internal.catalog.CatalogCache;
@@ -13,6 +12,7 @@ import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.deletion.WriterState;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.naming.LibraryNames;

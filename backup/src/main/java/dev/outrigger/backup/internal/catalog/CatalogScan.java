@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.catalog;
 
-import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -10,6 +9,7 @@ import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.store.StoredObject;
@@ -208,7 +208,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     private void add(Listed listed) throws IOException {
         Optional<Instant> timestamp = cache.timestamp(listed.key());
         if (timestamp.equals(Optional.of(CatalogCache.TOMBSTONE))
- || (timestamp.isEmpty() && reader.isKnownTombstone(listed.entry()))) {
+                || (timestamp.isEmpty() && reader.isKnownTombstone(listed.entry()))) {
             return;
         }
         manifests++;
@@ -254,7 +254,9 @@ final class CatalogScan implements BackupRepository.Visitor {
 
     /** Leaves out tombstones. */
     private List<Found> read(List<Listed> backups) throws IOException {
-        return reader.map(backups, Listed::entry, this::read).stream().flatMap(Optional::stream).toList();
+        return reader.map(backups, Listed::entry, this::read).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Optional<Found> read(Listed listed) throws IOException {

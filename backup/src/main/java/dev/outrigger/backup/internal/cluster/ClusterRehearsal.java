@@ -59,7 +59,11 @@ final class ClusterRehearsal implements ShardAssignments.Work {
     boolean run(ManifestTable table) throws IOException, RejectedRequestException {
         recipients = table.recipients();
         series = table.series();
-        maxRuns = table.shards().stream().flatMap(shard -> shard.pieces().stream()).mapToInt(pieces -> pieces.runs().size()).max().orElse(0);
+        maxRuns = table.shards().stream()
+                .flatMap(shard -> shard.pieces().stream())
+                .mapToInt(pieces -> pieces.runs().size())
+                .max()
+                .orElse(0);
         try {
             new ShardAssignments(members, table.name(), table.shardIds()).run(this, control);
             return opened;

@@ -172,7 +172,9 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     @Override
     public int maxRuns() {
         BackupRequest request = attempt.request();
-        return request.rule().map(rule -> attempt.context().pieces().seriesLength().applyAsInt(request.location(), rule)).orElse(0);
+        return request.rule()
+                .map(rule -> attempt.context().pieces().seriesLength().applyAsInt(request.location(), rule))
+                .orElse(0);
     }
 
     /** Accepts shards only if the location has what the member has written. */

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.deletion;
 
-import java.util.stream.Collectors;
-import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
@@ -19,6 +17,7 @@ import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.Records;
 import dev.outrigger.backup.internal.retention.WriterBackup;
 import dev.outrigger.backup.internal.retention.WriterBackups;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Deletes backups.
@@ -102,7 +102,10 @@ public final class BackupDeletion {
         manifests.forEachBatch(manifests.list(ids), JobControl.NONE, batch -> {
             for (ListedManifests.Result read : batch) {
                 try {
-                    if (read.manifest().filter(found -> found.status().isBackup()).isPresent() || exists(read.id())) {
+                    if (read.manifest()
+                                    .filter(found -> found.status().isBackup())
+                                    .isPresent()
+                            || exists(read.id())) {
                         deletions.put(read.id(), newMarker(read.id(), by));
                     } else {
                         deleted.add(read.id());
@@ -238,8 +241,11 @@ public final class BackupDeletion {
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
             Map<BackupId, Optional<Deletion>> withoutFiles = new LinkedHashMap<>();
             List<BackupId> next = ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE));
-            manifests.forEachBatch(manifests.list(next), control, batch -> removeFiles(batch, control, report)
-                    .forEach(tombstone -> withoutFiles.put(tombstone.id(), tombstone.deletion())));
+            manifests.forEachBatch(
+                    manifests.list(next),
+                    control,
+                    batch -> removeFiles(batch, control, report)
+                            .forEach(tombstone -> withoutFiles.put(tombstone.id(), tombstone.deletion())));
             report.sweepEarly(); // While the tombstones still tell the next attempt their series.
             finish(withoutFiles, report);
         }
@@ -247,14 +253,18 @@ public final class BackupDeletion {
     }
 
     /** Returns the tombstones of the backups that are deleted, and whose files are removed now. */
-    private static List<Manifest> removeFiles(List<ListedManifests.Result> batch, JobControl control, RemovalReport report) throws IOException {
+    private static List<Manifest> removeFiles(
+            List<ListedManifests.Result> batch, JobControl control, RemovalReport report) throws IOException {
         List<Manifest> tombstones = batch.stream()
                 .flatMap(read -> report.readable(read).stream())
                 .filter(manifest -> manifest.status() == ManifestStatus.DELETING)
                 .toList();
         if (!tombstones.isEmpty()) {
             String what = tombstones.size() == 1 ? tombstones.get(0).id().clientId() : tombstones.size() + " backups";
-            control.phase("removing " + what, tombstones.stream().mapToLong(Manifest::fileBytes).sum(), 0);
+            control.phase(
+                    "removing " + what,
+                    tombstones.stream().mapToLong(Manifest::fileBytes).sum(),
+                    0);
             report.removeFiles(tombstones);
         }
         return tombstones;
@@ -263,8 +273,9 @@ public final class BackupDeletion {
     /** Removes the verification results and markers of deleted backups without files, and then the lists of their files. */
     void finish(Map<BackupId, Optional<Deletion>> withoutFiles, RemovalReport report) throws IOException {
         Records records = repository.records();
-        Map<BackupId, List<BackupRecordName>> names = records.list(BackupRecordName.class, Set.copyOf(withoutFiles.keySet())).stream()
-                .collect(Collectors.groupingBy(BackupRecordName::id));
+        Map<BackupId, List<BackupRecordName>> names =
+                records.list(BackupRecordName.class, Set.copyOf(withoutFiles.keySet())).stream()
+                        .collect(Collectors.groupingBy(BackupRecordName::id));
         repository.requests().forEach(withoutFiles.entrySet(), backup -> {
             BackupId id = backup.getKey();
             records.remove(names.getOrDefault(id, List.of()));

@@ -1,8 +1,5 @@
 package dev.outrigger.backup.internal.deletion;
 
-import dev.outrigger.backup.internal.names.SeriesFile;
-import dev.outrigger.backup.internal.retention.KnownSummaries;
-import java.util.HashMap;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
@@ -11,11 +8,13 @@ import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.retention.BackupTotals;
 import dev.outrigger.backup.internal.retention.KeepSettings;
+import dev.outrigger.backup.internal.retention.KnownSummaries;
 import dev.outrigger.backup.internal.retention.Retention;
 import dev.outrigger.backup.internal.retention.RetentionDecision;
 import dev.outrigger.backup.internal.retention.RetentionDecision.Delete;
@@ -31,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +62,8 @@ public final class BackupExpiration {
     }
 
     /** @param remembered saves the reading of manifests as long as the rule deletes nothing */
-    public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control, KnownSummaries remembered) {
+    public BackupExpiration(
+            BackupContext context, BackupRepository repository, JobControl control, KnownSummaries remembered) {
         this.remembered = remembered;
         this.context = context;
         this.repository = repository;
@@ -114,7 +115,8 @@ public final class BackupExpiration {
             if (deletes) {
                 backups = writerBackups.readAfresh();
             }
-            // Again, so that a paused process applies no old record to newer backups. A calendar or an age that is new finds no
+            // Again, so that a paused process applies no old record to newer backups. A calendar or an age that is new
+            // finds no
             // dates, and keeps all.
             rule = reader.read();
         } catch (UnreadableKeepRecordException e) {
@@ -132,8 +134,8 @@ public final class BackupExpiration {
         newestMember = writerBackups.newestMember();
         writerBackups.removeUnusedEntries();
         if (deletes) {
- writerBackups.removeExpiredHolds();
-}
+            writerBackups.removeExpiredHolds();
+        }
         writerBackups.removeUnusedDeclarations(Set.of());
         List<BackupId> deleted = delete(
                 deletes ? expired(rule, backups) : List.of(),
@@ -272,7 +274,8 @@ public final class BackupExpiration {
         for (Map.Entry<BackupId, RetentionDecision> decision : decisions.entrySet()) {
             if (decision.getValue() instanceof Delete delete
                     && isOldEnough(
-                            Optional.ofNullable(stored.get(decision.getKey())), latest,
+                            Optional.ofNullable(stored.get(decision.getKey())),
+                            latest,
                             delete.rule().minAge())) {
                 expired.add(decision.getKey());
             }

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.deletion;
 
-import dev.outrigger.backup.internal.repository.ListedManifests;
-import java.util.ArrayList;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
@@ -19,12 +17,14 @@ import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileOwners;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.retention.BackupTotals;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -184,10 +184,13 @@ public final class GarbageCollection {
         }
 
         private void collectUnread() throws IOException {
-            manifests.forEachBatch(unread, control, batch -> collect(batch.stream()
-                    .filter(read -> !manifests.isKnownTombstone(read.entry()))
-                    .flatMap(read -> report.readable(read).stream())
-                    .toList()));
+            manifests.forEachBatch(
+                    unread,
+                    control,
+                    batch -> collect(batch.stream()
+                            .filter(read -> !manifests.isKnownTombstone(read.entry()))
+                            .flatMap(read -> report.readable(read).stream())
+                            .toList()));
             unread.clear();
         }
 
@@ -234,8 +237,15 @@ public final class GarbageCollection {
             if (withoutFiles.size() >= BackupDeletion.MAX_AT_ONCE) {
                 finishDeletions();
             }
-            List<Manifest> forEver = decided.stream().filter(manifest -> manifest.status().isFinal()).toList();
-            repository.requests().forEach(forEver, tombstone -> repository.commitOf(tombstone.id(), context).signTombstone());
+            List<Manifest> forEver = decided.stream()
+                    .filter(manifest -> manifest.status().isFinal())
+                    .toList();
+            repository
+                    .requests()
+                    .forEach(
+                            forEver,
+                            tombstone ->
+                                    repository.commitOf(tombstone.id(), context).signTombstone());
         }
 
         private void finishDeletions() throws IOException {

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.deletion;
 
-import dev.outrigger.backup.internal.repository.ListedManifests;
-import java.util.Optional;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -9,6 +7,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.series.Sweep;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Collects what a deletion or a garbage collection has done. Used by one thread. */

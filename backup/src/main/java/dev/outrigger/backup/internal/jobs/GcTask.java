@@ -1,9 +1,5 @@
 package dev.outrigger.backup.internal.jobs;
 
-import dev.outrigger.backup.internal.names.SeriesFile;
-import java.util.Map;
-import dev.outrigger.backup.internal.series.PieceCount;
-import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
@@ -11,11 +7,14 @@ import dev.outrigger.backup.internal.deletion.BackupSelection;
 import dev.outrigger.backup.internal.deletion.GarbageCollection;
 import dev.outrigger.backup.internal.deletion.GcResult;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.retention.KeepSettings;
 import dev.outrigger.backup.internal.retention.RetentionRule;
 import dev.outrigger.backup.internal.series.ListReading;
+import dev.outrigger.backup.internal.series.PieceCount;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskContext;
@@ -23,6 +22,7 @@ import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -96,7 +96,8 @@ public final class GcTask extends MaintenanceTask {
     }
 
     /** Sweeps only if a backup has expired, or the newest one has left pieces. Other space can wait for a day. */
-    private GcResult finishOwn(List<BackupId> expired, Optional<SeriesFile.Member> newest, BackupRepository repository) throws IOException {
+    private GcResult finishOwn(List<BackupId> expired, Optional<SeriesFile.Member> newest, BackupRepository repository)
+            throws IOException {
         Optional<SeriesId> toSweep = newest.map(SeriesFile.Member::series);
         if (expired.isEmpty() && newest.isPresent()) {
             PieceCount count = PieceCount.of(repository, newest.get());

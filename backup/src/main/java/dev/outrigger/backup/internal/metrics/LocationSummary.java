@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.metrics;
 
-import dev.outrigger.backup.internal.retention.KnownSummaries;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -9,6 +8,7 @@ import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.retention.BackupTotals;
 import dev.outrigger.backup.internal.retention.BackupTotals.Group;
 import dev.outrigger.backup.internal.retention.BackupTotals.Total;
+import dev.outrigger.backup.internal.retention.KnownSummaries;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

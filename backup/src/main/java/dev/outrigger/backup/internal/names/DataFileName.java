@@ -69,7 +69,8 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
     }
 
     public boolean isMetadata() {
-        return file.value().endsWith("-metadata.json") || file.value().endsWith("-metadata.json" + BackupNames.ENCRYPTED);
+        return file.value().endsWith("-metadata.json")
+                || file.value().endsWith("-metadata.json" + BackupNames.ENCRYPTED);
     }
 
     /** Returns every id that the backup of this file can have. */

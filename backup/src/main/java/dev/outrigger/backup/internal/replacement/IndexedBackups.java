@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.replacement;
 
-import java.util.function.Function;
-import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.catalog.BackupEntry;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -9,6 +7,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -54,11 +54,14 @@ final class IndexedBackups {
         unreadable.clear();
         tableLists.clear();
         backups().forEach(backup -> tableLists.putIfAbsent(backup.tables(), backup.tables()));
-        List<IndexEntry> unknown = index.stream().filter(entry -> !known.containsKey(entry)).toList();
+        List<IndexEntry> unknown =
+                index.stream().filter(entry -> !known.containsKey(entry)).toList();
         ListedManifests manifests = repository.listedManifests();
         // Before each backup, only the previous one is new. That is not worth a listing.
         Function<BackupId, ListedManifests.Entry> listed = manifests.listById(
-                unknown.size() == 1 && hasRead ? List.of() : unknown.stream().map(IndexEntry::id).toList());
+                unknown.size() == 1 && hasRead
+                        ? List.of()
+                        : unknown.stream().map(IndexEntry::id).toList());
         manifests.map(unknown, entry -> listed.apply(entry.id()), entry -> {
             read(repository, entry, listed.apply(entry.id()));
             return entry;

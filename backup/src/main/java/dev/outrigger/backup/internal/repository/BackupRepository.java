@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.repository;
 
-import java.time.Duration;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ParallelRequests;
@@ -31,6 +30,7 @@ import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,14 @@ public final class BackupRepository implements AutoCloseable {
 
     /** @param store at the location; closed with the repository */
     public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, Encryption encryption) {
-        this(location, store, signer, encryption, new UnwrittenMarks(), new RecentChangeRecords(), new KnownTombstones(Duration.ZERO));
+        this(
+                location,
+                store,
+                signer,
+                encryption,
+                new UnwrittenMarks(),
+                new RecentChangeRecords(),
+                new KnownTombstones(Duration.ZERO));
     }
 
     BackupRepository(

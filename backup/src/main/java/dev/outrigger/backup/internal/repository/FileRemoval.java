@@ -1,10 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.context.ParallelRequests;
-import java.util.function.BiConsumer;
-import java.util.LinkedHashSet;
-import java.util.concurrent.atomic.LongAdder;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;
@@ -25,11 +22,14 @@ import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,7 +82,8 @@ public final class FileRemoval {
     /** Removes the files that the caller has written and their backup does not name, if they still are what was written. */
     public void removeUnused(List<StoredObject> written, Manifest decided) throws IOException {
         Set<ObjectName> unused = Set.copyOf(unused(written.stream().map(StoredObject::name), decided));
-        List<StoredObject> own = written.stream().filter(file -> unused.contains(file.name())).toList();
+        List<StoredObject> own =
+                written.stream().filter(file -> unused.contains(file.name())).toList();
         Set<StoredObject> versions = Set.copyOf(own);
         inOrder(own.stream().map(StoredObject::name).toList(), name -> {
             if (store.stat(name).filter(versions::contains).isPresent()) {
@@ -189,7 +190,10 @@ public final class FileRemoval {
      * @param leftAlone receives the reason for each file that stays
      */
     public void collectDeleted(List<Manifest> tombstones, BiConsumer<BackupId, String> leftAlone) throws IOException {
-        List<ObjectName> named = tombstones.stream().flatMap(Manifest::files).map(BackupFile::name).toList();
+        List<ObjectName> named = tombstones.stream()
+                .flatMap(Manifest::files)
+                .map(BackupFile::name)
+                .toList();
         collect(named, ListedObjects.find(store, named));
         StoredLocks locks = new StoredLocks(store, signer);
         ParallelRequests requests = ParallelRequests.of(store);
@@ -254,7 +258,8 @@ public final class FileRemoval {
     private void collect(List<ObjectName> names, Map<ObjectName, StoredObject> listed) throws IOException {
         inOrder(names, name -> {
             control.throwIfStopped();
-            Optional<StoredObject> file = listed.containsKey(name) ? Optional.ofNullable(listed.get(name)) : store.stat(name);
+            Optional<StoredObject> file =
+                    listed.containsKey(name) ? Optional.ofNullable(listed.get(name)) : store.stat(name);
             if (file.isPresent()) {
                 store.delete(name);
                 files.increment();

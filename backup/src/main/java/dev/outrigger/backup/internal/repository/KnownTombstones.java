@@ -1,16 +1,17 @@
 package dev.outrigger.backup.internal.repository;
 
-import java.util.concurrent.TimeUnit;
-import java.util.Optional;
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.context.StoreWatch;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
-import java.util.Map;
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
 /**
  * The versions of the final tombstones that a process has read. Tombstones stay for ever, so each is read only once. One is recognized only
  * by the version that a new listing shows, so a manifest that somebody has put back is read again. Safe for use by many threads.
@@ -49,7 +50,8 @@ public final class KnownTombstones {
         CountDownLatch own = new CountDownLatch(1);
         CountDownLatch other = beingRead.putIfAbsent(version, own);
         try {
-            if (other != null && !StoreWatch.current().call(() -> other.await(patience.toNanos(), TimeUnit.NANOSECONDS))) {
+            if (other != null
+                    && !StoreWatch.current().call(() -> other.await(patience.toNanos(), TimeUnit.NANOSECONDS))) {
                 beingRead.remove(version, other); // Nobody else need wait for that request.
             }
         } catch (InterruptedException e) {

@@ -1,28 +1,29 @@
 package dev.outrigger.backup.internal.repository;
 
-import java.util.function.Function;
-import java.io.IOException;
-import java.util.Map;
-import dev.outrigger.backup.internal.manifest.Product;
-import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.internal.context.ParallelRequests;
-import dev.outrigger.backup.store.ObjectStore;
-import java.util.List;
-import java.util.Collection;
-import java.util.Optional;
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelRequests;
+import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.manifest.Product;
+import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoreCapabilities;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
 /**
  * Reads many manifests at once. A listing comes first: its lengths tell how many fit into memory, and its versions tell which are
  * {@linkplain KnownTombstones known tombstones}. Of those, a reader gets only id and status. Safe for use by many threads.
@@ -75,7 +76,8 @@ public final class ListedManifests {
 
     /** Lists the manifests of some backups now. The result has an entry for any id. */
     public Function<BackupId, Entry> listById(Collection<BackupId> ids) throws IOException {
-        Map<ObjectName, StoredObject> found = ListedObjects.find(store, ids.stream().map(ListedManifests::name).toList());
+        Map<ObjectName, StoredObject> found = ListedObjects.find(
+                store, ids.stream().map(ListedManifests::name).toList());
         return id -> new Entry(id, Optional.ofNullable(found.get(name(id))));
     }
 
@@ -93,10 +95,12 @@ public final class ListedManifests {
     }
 
     /** Runs work that reads one manifest and does not keep it, for each item. Returns the answers in the order of the items. */
-    public <T, R> List<R> map(List<T> items, Function<T, Entry> entry, ParallelRequests.Query<T, R> query) throws IOException {
+    public <T, R> List<R> map(List<T> items, Function<T, Entry> entry, ParallelRequests.Query<T, R> query)
+            throws IOException {
         List<R> answers = new ArrayList<>();
         for (List<Entry> batch : batches(items.stream().map(entry).toList())) {
-            answers.addAll(ParallelRequests.of(store).map(items.subList(answers.size(), answers.size() + batch.size()), query));
+            answers.addAll(ParallelRequests.of(store)
+                    .map(items.subList(answers.size(), answers.size() + batch.size()), query));
         }
         return answers;
     }
@@ -166,13 +170,16 @@ public final class ListedManifests {
         Runnable done = listed.bytes() <= TOMBSTONE_BYTES ? tombstones.awaitTurn(version) : () -> {};
         try {
             Optional<ManifestStatus> known = tombstones.find(version);
-            return known.isPresent() ? Optional.of(tombstone(entry.id(), known.get())) : readAndRemember(entry.id(), listed);
+            return known.isPresent()
+                    ? Optional.of(tombstone(entry.id(), known.get()))
+                    : readAndRemember(entry.id(), listed);
         } finally {
             done.run();
         }
     }
 
-    private Optional<Manifest> readAndRemember(BackupId id, StoredObject listed) throws IOException, BadManifestException {
+    private Optional<Manifest> readAndRemember(BackupId id, StoredObject listed)
+            throws IOException, BadManifestException {
         Optional<byte[]> document = manifests.document(id);
         if (document.isEmpty()) {
             return Optional.empty();
@@ -198,7 +205,17 @@ public final class ListedManifests {
     }
 
     private static Manifest tombstone(BackupId id, ManifestStatus status) {
-        return new Manifest(id, Instant.EPOCH, Optional.empty(), new Product("unknown", ""), "unknown", status,
-                new StoreCapabilities(false, false), "", List.of(), Optional.empty(), Optional.empty());
+        return new Manifest(
+                id,
+                Instant.EPOCH,
+                Optional.empty(),
+                new Product("unknown", ""),
+                "unknown",
+                status,
+                new StoreCapabilities(false, false),
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

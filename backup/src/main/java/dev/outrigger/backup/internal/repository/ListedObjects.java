@@ -1,17 +1,18 @@
 package dev.outrigger.backup.internal.repository;
 
-import java.util.List;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.TreeSet;
-import java.util.Optional;
-import dev.outrigger.backup.store.StoredObject;
-import java.util.function.Function;
-import dev.outrigger.backup.store.ObjectName;
-import java.util.NavigableSet;
-import java.io.IOException;
+import java.util.List;
 import java.util.Map;
-import dev.outrigger.backup.store.ObjectStore;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+
 /** Finds length and version of many files with few requests. */
 final class ListedObjects {
 
@@ -46,7 +47,9 @@ final class ListedObjects {
             page.stream()
                     .filter(object -> wanted.contains(object.name().value()))
                     .forEach(object -> found.put(object.name(), object));
-            String end = page.size() < PAGE ? wanted.last() : page.get(PAGE - 1).name().value();
+            String end = page.size() < PAGE
+                    ? wanted.last()
+                    : page.get(PAGE - 1).name().value();
             wanted.headSet(end, true).clear();
         }
         return found;

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.repository;
 
-import java.util.function.Function;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStatus;
@@ -15,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** A store that passes reads on to another one. A subclass decides what happens instead of each write. */
 public abstract class ReadingStore implements ObjectStore {

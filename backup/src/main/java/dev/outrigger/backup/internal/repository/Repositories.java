@@ -112,7 +112,13 @@ public final class Repositories implements BackupRepository.Opener {
     public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
             BackupRepository repository = new BackupRepository(
-                    location, WatchedStore.open(opener, location), signer, encryption, unwrittenMarks, writtenChanges, tombstones);
+                    location,
+                    WatchedStore.open(opener, location),
+                    signer,
+                    encryption,
+                    unwrittenMarks,
+                    writtenChanges,
+                    tombstones);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {

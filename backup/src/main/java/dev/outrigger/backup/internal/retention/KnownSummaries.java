@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.retention;
 
 import dev.outrigger.backup.store.StoredObject;
-import java.util.Objects;
-import java.util.Map;
 import java.lang.ref.SoftReference;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * What a process has last read of its writer's backups at one location, by the version of each manifest. It tells that a rule has nothing to

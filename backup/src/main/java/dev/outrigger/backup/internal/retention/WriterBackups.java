@@ -1,10 +1,5 @@
 package dev.outrigger.backup.internal.retention;
 
-import dev.outrigger.backup.internal.names.SeriesFile;
-import java.util.function.Function;
-import dev.outrigger.backup.internal.repository.ListedManifests;
-import java.util.HashMap;
-import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
@@ -17,19 +12,23 @@ import dev.outrigger.backup.internal.names.ChangeRecordName;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.InterimName;
 import dev.outrigger.backup.internal.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -38,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -94,7 +94,8 @@ public final class WriterBackups {
     }
 
     /** Reads only the manifests that have changed since they were remembered. Who deletes must call {@link #readAfresh} first. */
-    public WriterBackups(BackupContext context, BackupRepository repository, WriterName writer, KnownSummaries remembered) {
+    public WriterBackups(
+            BackupContext context, BackupRepository repository, WriterName writer, KnownSummaries remembered) {
         this.context = context;
         this.repository = repository;
         this.writer = writer;
@@ -140,7 +141,9 @@ public final class WriterBackups {
         // The holds after the index, since a hold is written before the first entry above it.
         repository.requests().all(() -> readHolds(hasCalendar), () -> results = verifications.of(ids));
         Function<BackupId, ListedManifests.Entry> versions = manifests.listById(ids);
-        listed = entries.stream().map(entry -> new Listed(entry, versions.apply(entry.id()))).toList();
+        listed = entries.stream()
+                .map(entry -> new Listed(entry, versions.apply(entry.id())))
+                .toList();
         needsTimes = hasCalendar || rule.flatMap(RetentionRule::minAge).isPresent();
         return readManifests(remembered.get());
     }
@@ -150,14 +153,16 @@ public final class WriterBackups {
         return isFresh ? known() : readManifests(Map.of());
     }
 
-    private List<WriterBackup> readManifests(Map<StoredObject, Summary> earlier) throws IOException, BadManifestException {
+    private List<WriterBackup> readManifests(Map<StoredObject, Summary> earlier)
+            throws IOException, BadManifestException {
         Map<Listed, Summary> found = readSummaries(earlier);
         readMarks(found);
         backups.clear();
         unused.clear();
         membersBySequence.clear();
         for (Listed each : listed) {
-            backup(each.entry(), Optional.ofNullable(found.get(each))).ifPresentOrElse(backups::add, () -> unused.add(each));
+            backup(each.entry(), Optional.ofNullable(found.get(each)))
+                    .ifPresentOrElse(backups::add, () -> unused.add(each));
         }
         if (!listed.isEmpty()) {
             unused.remove(listed.get(listed.size() - 1)); // The next backup needs a greater number.
@@ -166,7 +171,8 @@ public final class WriterBackups {
         return known();
     }
 
-    private Map<Listed, Summary> readSummaries(Map<StoredObject, Summary> earlier) throws IOException, BadManifestException {
+    private Map<Listed, Summary> readSummaries(Map<StoredObject, Summary> earlier)
+            throws IOException, BadManifestException {
         Map<Listed, Summary> found = new ConcurrentHashMap<>();
         List<Listed> unread = new ArrayList<>();
         for (Listed each : listed) {
@@ -178,9 +184,10 @@ public final class WriterBackups {
         isFresh = found.isEmpty();
         found.values().forEach(summary -> summary.tables().forEach(name -> tableNames.putIfAbsent(name, name)));
         unread.removeIf(each -> manifests.isKnownTombstone(each.manifest()));
-        Optional<BadManifestException> malformed = manifests.map(unread, Listed::manifest, each -> readInto(found, each)).stream()
-                .flatMap(Optional::stream)
-                .findFirst();
+        Optional<BadManifestException> malformed =
+                manifests.map(unread, Listed::manifest, each -> readInto(found, each)).stream()
+                        .flatMap(Optional::stream)
+                        .findFirst();
         if (malformed.isPresent()) {
             remembered.forget();
             throw malformed.get();
@@ -197,8 +204,10 @@ public final class WriterBackups {
 
     /** A bad result names damaged tables, or the manifest may have rotted without a new version. */
     private Optional<StoredObject> versionUnlessDamaged(Listed backup) {
-        return backup.manifest().object().filter(any -> results.getOrDefault(backup.entry().id(), List.of()).stream()
-                .allMatch(name -> name.outcome().isFine()));
+        return backup.manifest()
+                .object()
+                .filter(any -> results.getOrDefault(backup.entry().id(), List.of()).stream()
+                        .allMatch(name -> name.outcome().isFine()));
     }
 
     private Optional<BadManifestException> readInto(Map<Listed, Summary> found, Listed backup) throws IOException {
@@ -218,11 +227,14 @@ public final class WriterBackups {
                 .flatMap(each -> Optional.ofNullable(found.get(each)).flatMap(Summary::series).stream())
                 .distinct()
                 .toList();
-        repository.requests().forEach(series, each -> marks.put(each, repository.pieces().isDamaged(each)));
+        repository
+                .requests()
+                .forEach(series, each -> marks.put(each, repository.pieces().isDamaged(each)));
     }
 
     private boolean hasPassed(BackupId id) {
-        return results.getOrDefault(id, List.of()).stream().anyMatch(name -> name.outcome().isFine());
+        return results.getOrDefault(id, List.of()).stream()
+                .anyMatch(name -> name.outcome().isFine());
     }
 
     /**
@@ -297,7 +309,10 @@ public final class WriterBackups {
         List<Map.Entry<SeriesId, BackupId>> unmarked = unverifiedIn.entrySet().stream()
                 .filter(series -> !marks.getOrDefault(series.getKey(), false))
                 .toList();
-        int marked = repository.requests().map(unmarked, series -> repository.pieces().isDamaged(series.getKey())).indexOf(true);
+        int marked = repository
+                .requests()
+                .map(unmarked, series -> repository.pieces().isDamaged(series.getKey()))
+                .indexOf(true);
         if (marked >= 0) {
             return Optional.of(unmarked.get(marked).getValue());
         }
@@ -361,7 +376,9 @@ public final class WriterBackups {
 
     /** Returns empty for a tombstone. */
     private Optional<Manifest> readManifest(ListedManifests.Entry manifest) throws IOException, BadManifestException {
-        return manifests.readOrMalformed(manifest).filter(found -> found.status().isBackup());
+        return manifests
+                .readOrMalformed(manifest)
+                .filter(found -> found.status().isBackup());
     }
 
     private Optional<Summary> readSummary(ListedManifests.Entry manifest, Optional<Instant> stored)
@@ -397,7 +414,9 @@ public final class WriterBackups {
         }
         Summary summary = found.get();
         summary.origin().flatMap(BackupOrigin::stamp).ifPresent(stamp -> stamps.put(entry.id(), stamp));
-        summary.series().ifPresent(series -> membersBySequence.put(entry.sequence(), new SeriesFile.Member(series, entry.id())));
+        summary.series()
+                .ifPresent(
+                        series -> membersBySequence.put(entry.sequence(), new SeriesFile.Member(series, entry.id())));
         List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
         boolean passed = hasPassed(entry.id());
         boolean suspect = summary.series().isPresent()
@@ -462,6 +481,8 @@ public final class WriterBackups {
     /** Tells whether a backup is being written, or was committed since it was read. */
     private boolean isWritten(ListedManifests.Entry backup) throws IOException {
         // A writer removes its lock after the commit, so the order matters.
-        return repository.locks().isLocked(backup.id()) || (!manifests.isKnownTombstone(backup) && repository.manifests().state(backup.id()).mayExist());
+        return repository.locks().isLocked(backup.id())
+                || (!manifests.isKnownTombstone(backup)
+                        && repository.manifests().state(backup.id()).mayExist());
     }
 }

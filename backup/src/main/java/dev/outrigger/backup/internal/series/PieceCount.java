@@ -1,19 +1,20 @@
 package dev.outrigger.backup.internal.series;
 
-import java.util.List;
-import dev.outrigger.backup.internal.names.SeriesFile;
-import java.util.Optional;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
-import java.util.concurrent.atomic.AtomicLong;
-import dev.outrigger.backup.internal.names.BackupId;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Set;
-import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import java.io.IOException;
-import java.util.stream.Collectors;
-import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.backup.internal.names.SeriesFile;
+import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
 /**
  * What one listing tells about the series of a new backup. A {@link Sweep} would also read the manifest of each member.
  *
@@ -34,13 +35,17 @@ public record PieceCount(long bytes, boolean needsSweep) {
                 hasUnused.set(true);
             }
         });
-        return new PieceCount(bytes.get(), hasUnused.get()
-                || pieces.unfinished().stream().map(Sweep::writerOf).anyMatch(Optional.of(backup)::equals));
+        return new PieceCount(
+                bytes.get(),
+                hasUnused.get()
+                        || pieces.unfinished().stream().map(Sweep::writerOf).anyMatch(Optional.of(backup)::equals));
     }
 
     private static Set<RunId> usedRuns(BackupRepository repository, BackupId id) throws IOException {
         try {
-            return repository.manifests().readOrMalformed(id).stream().flatMap(Manifest::runs).collect(Collectors.toSet());
+            return repository.manifests().readOrMalformed(id).stream()
+                    .flatMap(Manifest::runs)
+                    .collect(Collectors.toSet());
         } catch (BadManifestException e) {
             return Set.of(); // The sweep reports it.
         }

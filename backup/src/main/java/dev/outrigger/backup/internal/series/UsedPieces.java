@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.series;
 
-import java.util.function.Function;
-import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -17,6 +15,7 @@ import dev.outrigger.backup.internal.pieces.PieceList;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Finds out for a {@link Sweep} which pieces of some series are in use: first the runs from the manifests, and then single pieces from the
@@ -55,7 +55,11 @@ final class UsedPieces {
 
     private record ShardList(BackupId backup, ManifestShard shard) {}
 
-    UsedPieces(BackupRepository repository, Function<BackupId, ListedManifests.Entry> entries, JobControl control, long seed) {
+    UsedPieces(
+            BackupRepository repository,
+            Function<BackupId, ListedManifests.Entry> entries,
+            JobControl control,
+            long seed) {
         this.entries = entries;
         this.repository = repository;
         this.control = control;
@@ -96,7 +100,8 @@ final class UsedPieces {
     void mark(PieceMarks marks) throws IOException {
         for (SeriesUse use : uses.values()) {
             if (marked.contains(use.series())) {
-                List<ListedManifests.Entry> backups = use.tokens().keySet().stream().map(entries).toList();
+                List<ListedManifests.Entry> backups =
+                        use.tokens().keySet().stream().map(entries).toList();
                 repository.listedManifests().forEachBatch(backups, control, batch -> mark(use, batch, marks));
             }
         }
@@ -107,7 +112,8 @@ final class UsedPieces {
         List<ShardList> lists = new ArrayList<>();
         for (ListedManifests.Result read : readAgain) {
             Optional<Manifest> same = read.manifest()
-                    .filter(found -> found.status().isBackup() && found.token().equals(use.tokens().get(read.id())));
+                    .filter(found -> found.status().isBackup()
+                            && found.token().equals(use.tokens().get(read.id())));
             if (same.isPresent()) {
                 same.get().tables().stream()
                         .flatMap(table -> table.shards().stream())

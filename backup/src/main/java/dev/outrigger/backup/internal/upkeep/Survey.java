@@ -67,7 +67,12 @@ final class Survey {
     private void findInBackups() throws IOException {
         boolean hasRule = services.policies().retention(location).isPresent();
         try {
-            List<WriterBackup> backups = new WriterBackups(context, repository, context.writer(), services.metrics().at(location).ownBackups()).read();
+            List<WriterBackup> backups = new WriterBackups(
+                            context,
+                            repository,
+                            context.writer(),
+                            services.metrics().at(location).ownBackups())
+                    .read();
             backups.forEach(backup -> tables.addAll(backup.tables()));
             findDamage(backups);
             if (hasRule) {

@@ -39,6 +39,7 @@ final class SurveyedLocation {
     private long surveyedChanges = -1;
     private long surveyedRecords;
     private long dueAt;
+    private long readAllAt;
     private boolean closed;
 
     SurveyedLocation(Location location, JobServices services, LostTables lostTables) {
@@ -53,21 +54,27 @@ final class SurveyedLocation {
 
     synchronized void startIfDue() {
         long changes = services.metrics().at(location).changes();
-        boolean isOld = services.nanoTime().getAsLong() - dueAt >= 0;
-        boolean isDue = changes != surveyedChanges || isOld;
+        boolean isDue = changes != surveyedChanges || services.nanoTime().getAsLong() - dueAt >= 0;
         // A new change record waits neither for a collection nor for the end of its backup, which may be that of
         // another member.
         long records = services.repositories().writtenChanges();
         if (!closed && running.isEmpty() && (records != surveyedRecords || (isDue && !isCollected()))) {
-            if (isOld && last.isPresent()) {
-                services.metrics().at(location).ownBackups().forget();
-            }
+            forgetOldManifests();
             Thread thread = new Thread(this::survey, "outrigger-backup-upkeep");
             thread.setDaemon(true);
             thread.start();
             running = Optional.of(thread);
             surveyedChanges = changes;
             surveyedRecords = records;
+        }
+    }
+
+    /** A survey follows each job, so it reads only new manifests. But one can become unreadable without a new version. */
+    private synchronized void forgetOldManifests() {
+        long now = services.nanoTime().getAsLong();
+        if (last.isEmpty() || now - readAllAt >= INTERVAL.toNanos()) {
+            services.metrics().at(location).ownBackups().forget();
+            readAllAt = now;
         }
     }
 

@@ -1,14 +1,16 @@
 package dev.outrigger.backup.internal.cluster;
 
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.internal.names.RunId;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.testing.Seeds;
-import java.util.List;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.outrigger.json.JsonWriter;
-import dev.outrigger.backup.internal.names.RunId;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** A member can report its shards at the end of the longest series. */
 class LongSeriesResultTest {
 

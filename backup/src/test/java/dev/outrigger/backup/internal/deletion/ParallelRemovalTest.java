@@ -1,24 +1,25 @@
 package dev.outrigger.backup.internal.deletion;
 
-import java.nio.file.Path;
-import dev.outrigger.backup.internal.context.JobControl;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.internal.names.BackupId;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
+
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.RequestRounds;
 import dev.outrigger.backup.store.RequestRounds.Request;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of deleted backups go at once, with one request for each. */
 class ParallelRemovalTest {
@@ -42,14 +43,17 @@ class ParallelRemovalTest {
 
     @Test
     void eachFileTakesOneRequestAndMetadataGoesAfterItsArchives() throws Exception {
-        location.tables.put("wide", IntStream.range(0, SHARDS).boxed().collect(Collectors.toMap(shard -> shard + "/a", shard -> "x")));
+        location.tables.put(
+                "wide",
+                IntStream.range(0, SHARDS).boxed().collect(Collectors.toMap(shard -> shard + "/a", shard -> "x")));
         backUpAndDelete(ID, "wide");
 
         try (RequestRounds recorded = RequestRounds.at(location.store)) {
             assertThat(deletion.finish(ID, JobControl.NONE).files()).isEqualTo(SHARDS + 1);
             Request metadata = new Request(Operation.DELETE, "wide-b1-metadata.json");
             assertThat(recorded.requests())
-                    .filteredOn(request -> request.operation() != Operation.LIST && request.name().contains("wide"))
+                    .filteredOn(request -> request.operation() != Operation.LIST
+                            && request.name().contains("wide"))
                     .hasSize(SHARDS + 1)
                     .endsWith(metadata);
             assertThat(recorded.rounds()).contains(List.of(metadata)).hasSizeLessThan(40);
@@ -58,13 +62,16 @@ class ParallelRemovalTest {
 
     @Test
     void backupsDoNotWaitForEachOther() throws Exception {
-        List<BackupId> ids = IntStream.range(0, 16).mapToObj(number -> new BackupId("b" + number)).toList();
+        List<BackupId> ids = IntStream.range(0, 16)
+                .mapToObj(number -> new BackupId("b" + number))
+                .toList();
         for (BackupId id : ids) {
             backUpAndDelete(id, "users");
         }
 
         try (RequestRounds recorded = RequestRounds.at(location.store)) {
-            assertThat(deletion.finish(ids, Optional.empty(), JobControl.NONE).deleted()).isEqualTo(ids);
+            assertThat(deletion.finish(ids, Optional.empty(), JobControl.NONE).deleted())
+                    .isEqualTo(ids);
             assertThat(recorded.rounds()).hasSizeLessThan(4 * ids.size());
         }
     }

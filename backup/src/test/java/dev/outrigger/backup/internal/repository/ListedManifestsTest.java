@@ -1,23 +1,24 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.store.StoredObject;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.JobControl;
-import java.time.Duration;
-import java.util.ArrayList;
-import org.junit.jupiter.api.io.TempDir;
 import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.names.BackupNames;
-import java.io.IOException;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import dev.outrigger.backup.internal.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.names.BackupId;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.repository.ListedManifests.Entry;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A known tombstone never stands in for a manifest, and many readers neither block each other nor fill the memory. */
 class ListedManifestsTest {
@@ -72,7 +73,10 @@ class ListedManifestsTest {
         Entry large = Entry.of(ID, new StoredObject(new BackupNames(ID).manifest(), 5 << 20, "1"));
         List<Integer> sizes = new ArrayList<>();
 
-        manifests.forEachBatch(List.of(large, large, new Entry(ID, Optional.empty())), JobControl.NONE, batch -> sizes.add(batch.size()));
+        manifests.forEachBatch(
+                List.of(large, large, new Entry(ID, Optional.empty())),
+                JobControl.NONE,
+                batch -> sizes.add(batch.size()));
 
         assertThat(sizes).containsExactly(1, 1, 1);
     }

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.retention;
 
-import dev.outrigger.backup.internal.names.SeriesFile;
-import dev.outrigger.backup.internal.repository.KnownTombstones;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
@@ -19,7 +17,9 @@ import dev.outrigger.backup.internal.deletion.GarbageCollection;
 import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.restore.DirectRestore;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.verify.Scrub;
@@ -191,7 +191,11 @@ class YearOfPiecesTest {
         } else {
             ListReading reading = sweeps.afterBackup(repository.location(), context.writer());
             new BackupDeletion(context, repository)
-                    .finish(expired, expiration.newestMember().map(SeriesFile.Member::series), reading, JobControl.NONE);
+                    .finish(
+                            expired,
+                            expiration.newestMember().map(SeriesFile.Member::series),
+                            reading,
+                            JobControl.NONE);
         }
     }
 
