@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.series.ListReading;
 import dev.outrigger.backup.internal.series.Sweep;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Collects what a deletion or a garbage collection has done. Used by one thread. */
@@ -63,13 +65,21 @@ final class RemovalReport {
         leftAlone.add(id);
     }
 
-    /** Removes the files of a deleted backup. */
-    void removeFiles(Manifest tombstone) throws IOException {
-        files.collectDeleted(tombstone, reason -> leftAlone(tombstone.id(), reason));
-        tombstone.series().ifPresent(unswept::add);
-        if (tombstone.tables().isEmpty()) { // The manifest was unreadable, so its series is unknown.
-            sweepsAll = true;
+    /** Removes the files of deleted backups. */
+    void removeFiles(List<Manifest> tombstones) throws IOException {
+        files.collectDeleted(tombstones, this::leftAlone);
+        for (Manifest tombstone : tombstones) {
+            tombstone.series().ifPresent(unswept::add);
+            if (tombstone.tables().isEmpty()) { // The manifest was unreadable, so its series is unknown.
+                sweepsAll = true;
+            }
         }
+    }
+
+    /** Returns the manifest or tombstone that was read. If it is unreadable, records that the files of its backup stay. */
+    Optional<Manifest> readable(ListedManifests.Result read) {
+        read.refusal().ifPresent(refusal -> leftAlone(read.id(), String.valueOf(refusal.getMessage())));
+        return read.manifest();
     }
 
     void alsoSweep(SeriesId series) {

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** A store that passes reads on to another one. A subclass decides what happens instead of each write. */
 public abstract class ReadingStore implements ObjectStore {
@@ -87,6 +88,11 @@ public abstract class ReadingStore implements ObjectStore {
     @Override
     public List<Location> children(int limit) throws IOException {
         return store.children(limit);
+    }
+
+    @Override
+    public Function<ObjectName, Optional<StoredObject>> quickLookup() {
+        return store.quickLookup();
     }
 
     @Override

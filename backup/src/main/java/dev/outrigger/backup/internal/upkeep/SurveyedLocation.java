@@ -39,6 +39,7 @@ final class SurveyedLocation {
     private long surveyedChanges = -1;
     private long surveyedRecords;
     private long dueAt;
+    private long readAllAt;
     private boolean closed;
 
     SurveyedLocation(Location location, JobServices services, LostTables lostTables) {
@@ -58,12 +59,22 @@ final class SurveyedLocation {
         // another member.
         long records = services.repositories().writtenChanges();
         if (!closed && running.isEmpty() && (records != surveyedRecords || (isDue && !isCollected()))) {
+            forgetOldManifests();
             Thread thread = new Thread(this::survey, "outrigger-backup-upkeep");
             thread.setDaemon(true);
             thread.start();
             running = Optional.of(thread);
             surveyedChanges = changes;
             surveyedRecords = records;
+        }
+    }
+
+    /** A survey follows each job, so it reads only new manifests. But one can become unreadable without a new version. */
+    private synchronized void forgetOldManifests() {
+        long now = services.nanoTime().getAsLong();
+        if (last.isEmpty() || now - readAllAt >= INTERVAL.toNanos()) {
+            services.metrics().at(location).ownBackups().forget();
+            readAllAt = now;
         }
     }
 
