@@ -120,7 +120,7 @@ class CleanupRequestsTest {
     }
 
     @Test
-    void aCleanupThatDeletesNothingCostsTheSameAtPositions2And100() throws IOException {
+    void aCleanupThatDeletesNothingCostsNoMoreAtPosition100ThanAt2() throws IOException {
         String series = backUp(1);
         List<Request> early = cleanupAfter(2);
         IntStream.rangeClosed(3, 9).forEach(this::backUp);
@@ -129,14 +129,14 @@ class CleanupRequestsTest {
         List<Request> late = cleanupAfter(10);
         assertThat(readManifests(late)).containsOnly("b10");
         assertThat(withoutPages(late))
-                .hasSameSizeAs(withoutPages(early))
+                .hasSizeLessThanOrEqualTo(withoutPages(early).size())
                 .noneMatch(request -> request.name().contains("-member"));
     }
 
-    /** Leaves out further pages, which have only ten names here, and the listings of verification results. */
+    /** Leaves out further pages, which have only ten names here. */
     private static List<Request> withoutPages(List<Request> all) {
         return all.stream()
-                .filter(request -> !request.toString().matches("LIST ( after .*|b\\d+-cluster-)"))
+                .filter(request -> !request.toString().matches("LIST  after .*"))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.series;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -12,6 +13,7 @@ import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
@@ -28,9 +30,6 @@ import java.util.concurrent.Callable;
 
 /** One series at a location. Safe for use by many threads. */
 public final class Series {
-
-    /** Each can have megabytes. */
-    private static final int MAX_OPEN_MANIFESTS = 4;
 
     private final BackupRepository repository;
     private final PieceStore pieces;
@@ -98,12 +97,14 @@ public final class Series {
         }
     }
 
+    private boolean isOwnBackup(Manifest found) {
+        return found.status().isBackup() && found.series().equals(Optional.of(id));
+    }
+
     /** Returns the manifest of a member, if it is a backup of this series and can be read. */
     Optional<Manifest> backup(StoredManifests manifests, BackupId member) throws IOException {
         try {
-            return manifests
-                    .readOrMalformed(member)
-                    .filter(found -> found.status().isBackup() && found.series().equals(Optional.of(id)));
+            return manifests.readOrMalformed(member).filter(this::isOwnBackup);
         } catch (BadManifestException e) {
             return Optional.empty(); // The list of backups shows it as corrupt.
         }
@@ -119,12 +120,13 @@ public final class Series {
         List<Optional<Instant>> dates = new ArrayList<>(requests.map(
                 members,
                 (SeriesFile.Member member) -> pieces.find(member).flatMap(ObjectStore.Protection::lockedUntil)));
-        requests.atMost(MAX_OPEN_MANIFESTS)
-                .map(
-                        members,
-                        (SeriesFile.Member member) ->
-                                backup(repository.manifests(), member.id()).map(Manifest::lockedUntil))
-                .forEach(backup -> backup.ifPresent(dates::add));
+        ListedManifests manifests = repository.listedManifests();
+        manifests.forEachBatch(
+                manifests.list(members.stream().map(SeriesFile.Member::id).toList()),
+                JobControl.NONE,
+                batch -> batch.stream()
+                        .flatMap(result -> result.manifest().filter(this::isOwnBackup).stream())
+                        .forEach(backup -> dates.add(backup.lockedUntil())));
         return dates.contains(Optional.empty())
                 ? Optional.empty()
                 : dates.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
