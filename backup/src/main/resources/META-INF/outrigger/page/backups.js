@@ -20,7 +20,7 @@ const MAX_LIMIT = 1000;
 let limit = 100;
 
 /** Returns the documents that the overview and all views of backups need. */
-export const documents = () => ({ backups: `${ADMIN}backups?limit=${limit}`, health: 'health?shards=false' });
+export const documents = () => ({ backups: `${ADMIN}backups?limit=${limit}&cached=true`, health: 'health?shards=false' });
 
 /** @type {(state: State) => unknown[]} */
 export const notice = state => [replacementNotice(state), ...restoreWarnings(state), scheduleWarnings(state)];

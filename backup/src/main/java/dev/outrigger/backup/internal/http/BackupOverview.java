@@ -56,6 +56,7 @@ public final class BackupOverview {
     private final Runnable locationFailed;
     private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
     private final SearchesBelow below;
+    private final RecentListings recent;
 
     /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
     private final Map<Query, CompletableFuture<Listing>> running = new ConcurrentHashMap<>();
@@ -80,6 +81,7 @@ public final class BackupOverview {
         this.node = node;
         this.locationFailed = locationFailed;
         this.below = new SearchesBelow(services.repositories(), services.nanoTime(), threads);
+        this.recent = new RecentListings(services.repositories(), services.nanoTime());
     }
 
     /**
@@ -116,7 +118,7 @@ public final class BackupOverview {
             BackupsBelow below,
             Node node) {}
 
-    private record Query(Location location, int limit) {}
+    private record Query(Location location, int limit, boolean cached) {}
 
     /** @param at when the answer came, in nanoseconds */
     private record Answer(BackupPage page, long at) {
@@ -132,20 +134,21 @@ public final class BackupOverview {
      * @param error why they could not be listed now, for people
      * @param page empty if they are unknown
      */
-    private record Listing(Location location, Optional<String> error, Optional<BackupPage> page) {}
+    record Listing(Location location, Optional<String> error, Optional<BackupPage> page) {}
 
     /** Searches below a location that a client has named. */
     BackupsBelow below(Location location) {
         return below.now(location);
     }
 
-    Result list(int limit) throws IOException {
+    /** @param cached whether the client accepts {@link RecentListings} */
+    Result list(int limit, boolean cached) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
         List<Location> answering = new ArrayList<>();
         List<Found> backups = new ArrayList<>();
         boolean truncated = false;
         TreeMap<String, Optional<String>> errors = new TreeMap<>();
-        for (Listing listing : listEach(limit, deadline)) {
+        for (Listing listing : listEach(cached ? recent.sharedLimit(limit) : limit, cached, deadline)) {
             errors.put(listing.location().toString(), listing.error());
             if (listing.error().isEmpty()) {
                 answering.add(listing.location());
@@ -161,18 +164,18 @@ public final class BackupOverview {
                 backups.subList(0, Math.min(limit, backups.size())),
                 truncated || backups.size() > limit,
                 errors,
-                backups.isEmpty() ? below.recent(answering, deadline) : BackupsBelow.NONE,
+                backups.isEmpty() ? below.recent(answering, cached, deadline) : BackupsBelow.NONE,
                 node.get());
     }
 
     /** Lists the newest backups of each location. */
-    private List<Listing> listEach(int limit, long deadline) throws IOException {
+    private List<Listing> listEach(int limit, boolean cached, long deadline) throws IOException {
         Map<Location, CompletableFuture<Listing>> answers = new LinkedHashMap<>();
         for (Location location : locations.get()) {
             answers.put(
                     location,
                     running.computeIfAbsent(
-                            new Query(location, limit),
+                            new Query(location, limit, cached),
                             query -> CompletableFuture.supplyAsync(() -> answer(query), threads)));
         }
         List<Listing> listings = new ArrayList<>();
@@ -184,7 +187,9 @@ public final class BackupOverview {
 
     private Listing answer(Query query) {
         try {
-            return list(query.location(), query.limit());
+            Location location = query.location();
+            Optional<Listing> kept = query.cached() ? recent.find(location, query.limit()) : Optional.empty();
+            return kept.orElseGet(() -> recent.renew(location, query.limit(), () -> list(location, query.limit())));
         } finally {
             running.remove(query);
         }

@@ -37,7 +37,7 @@ import java.util.Optional;
  *
  * <pre>
  *   GET    …/backups?location=               {"backups":[…],"truncated":false,"next":null}, newest first; ?limit, ?cursor
- *   GET    …/backups                         the newest of all locations, and "locations":[{"location":"…","error":null}]; ?limit
+ *   GET    …/backups                         the newest of all locations, and "locations":[{"location":"…","error":null}]; ?limit, ?cached
  *   GET    …/backups/{id}?location=          {"manifest":{…},"verification":{…}|null,"retention":"…"|null,"restores":[…]}
  *   POST   …/backups/{id}/verify             {"location":"…"}; returns 202 and the job
  *   POST   …/backups/{id}/prove              {"location":"…"}; returns 202 and the job
@@ -110,6 +110,10 @@ public final class CatalogRoutes {
                     JsonSchema.integer(1, BackupCatalog.MAX_LIMIT),
                     "The maximum number of backups. Default: 100.")
             .query("cursor", JsonSchema.string(), "The field next of the previous page. Requires location.")
+            .query(
+                    "cached",
+                    FLAG,
+                    "Accepts a list that lacks the changes of other nodes in the last minute. Has no effect with location.")
             .responses(
                     200,
                     "The backups, newest first. Each has the version of the product in <product>_version, and in locked_until"
@@ -288,8 +292,9 @@ public final class CatalogRoutes {
         Response all = Response.json(
                 200,
                 CatalogJson.overview(
-                        overview.list(limit), latest.failures().stream().findFirst()));
-        request.notes().periodic(); // The status page asks every half a minute.
+                        overview.list(limit, flag(request, "cached")),
+                        latest.failures().stream().findFirst()));
+        request.notes().periodic(); // The status page asks every few seconds.
         return all;
     }
 

@@ -24,8 +24,11 @@ final class SearchesBelow {
 
     private static final Duration MAX_TIME = Duration.ofSeconds(5);
 
-    /** The status page asks every few seconds, and a search can cost hundreds of requests. */
+    /** A search can cost hundreds of requests. */
     private static final Duration REUSE = Duration.ofMinutes(1);
+
+    /** For the status page, which can be open for weeks. */
+    private static final Duration CACHED_REUSE = Duration.ofMinutes(10);
 
     private final Repositories repositories;
     private final LongSupplier nanoTime;
@@ -57,19 +60,22 @@ final class SearchesBelow {
     /**
      * Returns what recent searches have found, and starts those that are due.
      *
+     * @param cached whether the client accepts an older result
      * @param deadline until when to wait for them, by {@link System#nanoTime}
      */
-    BackupsBelow recent(List<Location> locations, long deadline) throws IOException {
+    BackupsBelow recent(List<Location> locations, boolean cached, long deadline) throws IOException {
         BackupsBelow all = BackupsBelow.NONE;
-        for (Search search : locations.stream().map(this::startIfDue).toList()) {
+        for (Search search : locations.stream()
+                .map(location -> startIfDue(location, cached ? CACHED_REUSE : REUSE))
+                .toList()) {
             all = all.plus(await(search, deadline));
         }
         return all;
     }
 
-    private synchronized Search startIfDue(Location location) {
+    private synchronized Search startIfDue(Location location, Duration reuse) {
         Search last = latest.get(location);
-        if (last != null && (!last.result().isDone() || nanoTime.getAsLong() - last.begunAt() < REUSE.toNanos())) {
+        if (last != null && (!last.result().isDone() || nanoTime.getAsLong() - last.begunAt() < reuse.toNanos())) {
             return last;
         }
         Search next = new Search(

@@ -7,12 +7,15 @@ import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.encryption.Encryption;
+import dev.outrigger.backup.internal.encryption.Identities;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.names.RepositoryFile;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
 import dev.outrigger.backup.store.LocationNotAllowedException;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
@@ -39,6 +42,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final StoreChecks checks;
     private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
+    private final Map<Location, Long> ownWrites = new ConcurrentHashMap<>();
 
     /** The capabilities of each probed location. */
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
@@ -111,7 +115,12 @@ public final class Repositories implements BackupRepository.Opener {
     public BackupRepository open(Location location) throws IOException, RejectedRequestException {
         try {
             BackupRepository repository = new BackupRepository(
-                    location, WatchedStore.open(opener, location), signer, encryption, unwrittenMarks, writtenChanges);
+                    location,
+                    WatchedStore.open(opener, location, name -> countWrite(location, name)),
+                    signer,
+                    encryption,
+                    unwrittenMarks,
+                    writtenChanges);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {
@@ -150,6 +159,23 @@ public final class Repositories implements BackupRepository.Opener {
 
     public StoreChecks checks() {
         return checks;
+    }
+
+    /** Returns a number that changes whenever this process has changed a manifest or record at a location. Does not block. */
+    public long ownWrites(Location location) {
+        return ownWrites.getOrDefault(location, 0L);
+    }
+
+    private void countWrite(Location location, ObjectName name) {
+        RepositoryFile.parse(name)
+                .filter(file ->
+                        file instanceof RepositoryFile.ManifestName || file instanceof RepositoryFile.RecordName)
+                .ifPresent(file -> ownWrites.merge(location, 1L, Long::sum));
+    }
+
+    /** Asks for the private keys that this node has now. */
+    public Identities identities() {
+        return encryption.identities().get();
     }
 
     /** Returns how many change records this process has written. Does not block. */

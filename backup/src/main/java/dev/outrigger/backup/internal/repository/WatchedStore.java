@@ -22,28 +22,38 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Reports each call that can block to a {@link StoreWatch}, also those of sinks and streams. Safe for use by many threads. */
+/**
+ * Reports each call that can block to a {@link StoreWatch}, also those of sinks and streams, and each write or removal to a listener. Safe for
+ * use by many threads.
+ */
 final class WatchedStore implements ObjectStore {
 
     private final ObjectStore store;
     private final StoreWatch watch;
+    private final Consumer<ObjectName> changed;
 
-    private WatchedStore(ObjectStore store, StoreWatch watch) {
+    private WatchedStore(ObjectStore store, StoreWatch watch, Consumer<ObjectName> changed) {
         this.store = store;
         this.watch = watch;
+        this.changed = changed;
     }
 
-    /** Opens a store for the work that this thread does. */
-    static ObjectStore open(Repositories.StoreOpener opener, Location location) throws IOException {
+    /**
+     * Opens a store for the work that this thread does.
+     *
+     * @param changed called after each try to change a file of the location itself, since a failed one can take effect too
+     */
+    static ObjectStore open(Repositories.StoreOpener opener, Location location, Consumer<ObjectName> changed)
+            throws IOException {
         StoreWatch watch = StoreWatch.current();
-        if (watch.equals(StoreWatch.NONE)) {
-            return opener.open(location);
-        }
         ObjectStore store = watch.call(() -> opener.open(location));
         return new WatchedStore(
-                store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store, watch);
+                store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store,
+                watch,
+                changed);
     }
 
     @Override
@@ -68,12 +78,12 @@ final class WatchedStore implements ObjectStore {
 
     @Override
     public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
-        return ask(() -> store.putIfAbsent(name, content));
+        return change(name, () -> store.putIfAbsent(name, content));
     }
 
     @Override
     public StoredObject replace(ObjectName name, byte[] content) throws IOException {
-        return ask(() -> store.replace(name, content));
+        return change(name, () -> store.replace(name, content));
     }
 
     @Override
@@ -148,7 +158,8 @@ final class WatchedStore implements ObjectStore {
 
     @Override
     public void delete(ObjectName name) throws IOException {
-        send(() -> store.delete(name));
+        Action delete = () -> store.delete(name);
+        change(name, delete::call);
     }
 
     @Override
@@ -179,7 +190,7 @@ final class WatchedStore implements ObjectStore {
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new WatchedStore(watch.call(store::pieces), watch);
+        return new WatchedStore(watch.call(store::pieces), watch, piece -> {});
     }
 
     @Override
@@ -220,6 +231,14 @@ final class WatchedStore implements ObjectStore {
 
     private void send(Action request) throws IOException {
         ask(request::call);
+    }
+
+    private <T> T change(ObjectName name, StoreWatch.Call<T, IOException> request) throws IOException {
+        try {
+            return ask(request);
+        } finally {
+            changed.accept(name);
+        }
     }
 
     private <T> T ask(StoreWatch.Call<T, IOException> request) throws IOException {
@@ -277,10 +296,12 @@ final class WatchedStore implements ObjectStore {
 
     private final class Sink extends ObjectSink {
 
+        private final ObjectName file;
         private final ObjectSink sink;
 
         Sink(ObjectName name, ObjectSink sink) {
             super(name);
+            this.file = name;
             this.sink = sink;
         }
 
@@ -291,7 +312,7 @@ final class WatchedStore implements ObjectStore {
 
         @Override
         protected StoredObject complete() throws IOException {
-            return ask(sink::commit);
+            return change(file, sink::commit);
         }
 
         @Override

@@ -51,7 +51,20 @@ class SearchesBelowTest {
     }
 
     private BackupsBelow recent() throws IOException {
-        return searches.recent(List.of(root()), System.nanoTime());
+        return searches.recent(List.of(root()), false, System.nanoTime());
+    }
+
+    @Test
+    void theStatusPageAcceptsAResultForTenMinutes() throws IOException {
+        recent();
+        begun.remove(0).run();
+        time = time.plusMinutes(9);
+        searches.recent(List.of(root()), true, System.nanoTime());
+        assertThat(begun).isEmpty();
+
+        time = time.plusMinutes(1);
+        searches.recent(List.of(root()), true, System.nanoTime());
+        assertThat(begun).hasSize(1);
     }
 
     @Test
