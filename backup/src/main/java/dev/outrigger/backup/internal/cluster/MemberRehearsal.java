@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.TableRehearsal;
 import dev.outrigger.backup.spi.RestoreId;
@@ -66,9 +67,11 @@ final class MemberRehearsal {
         control.total(bytes, led.size());
         control.phase("table " + request.table(), bytes, led.size());
         BackupTable source = new BackupTable(request.backup(), request.table());
+        BackupRepository ahead =
+                new Prefetch(Prefetch.Item.of(table, led), context.rehearsalThrottle()).at(repository, control);
         running.add(id);
         try {
-            boolean opened = new TableRehearsal(context, id, source, repository, control).run(table, led);
+            boolean opened = new TableRehearsal(context, id, source, ahead, control).run(table, led);
             return new ShardBackupResult(
                     TableDescription.NONE,
                     led.stream().map(MemberRehearsal::result).toList(),

@@ -8,12 +8,14 @@ import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BackupMarker;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
+import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.retention.WriterBackups;
@@ -78,6 +80,11 @@ public final class RehearsalTask extends MaintenanceTask {
         boolean run(
                 RestoreId id, BackupTable source, ManifestTable table, BackupRepository repository, JobControl control)
                 throws IOException, RejectedRequestException;
+
+        /** Returns the shards of a table that {@link #run} reads from the repository that it is given. */
+        default List<ManifestShard> shardsRead(ManifestTable table) {
+            return List.of();
+        }
     }
 
     /** Returns the job that has written a marker, if it is a rehearsal. */
@@ -160,14 +167,18 @@ public final class RehearsalTask extends MaintenanceTask {
         List<ManifestTable> tables = restorable(smallestFirst(backup));
         requireNotArchived(tables, repository);
         control.total(backup.rawBytes(), backup.shardCount());
+        List<Prefetch.Item> items = tables.stream()
+                .flatMap(table -> Prefetch.Item.of(table, rehearsal.shardsRead(table)).stream())
+                .toList();
+        BackupRepository ahead = new Prefetch(items, context.throttle()).at(repository, control);
         for (ManifestTable table : tables) {
             control.phase(
                     "table " + table.name(), table.rawBytes(), table.shards().size());
             BackupTable source = new BackupTable(backup.id(), table.name());
-            if (!rehearsal.run(restore, source, table, repository, control)) {
+            if (!rehearsal.run(restore, source, table, ahead, control)) {
                 return read(backup, verifier);
             }
-            long fingerprints = fingerprints(table, repository);
+            long fingerprints = fingerprints(table, ahead);
             compared += fingerprints;
             control.log("table " + table.name() + " was restored beside the live tables; " + fingerprints + " of "
                     + table.shards().size() + " shards had a fingerprint to compare");

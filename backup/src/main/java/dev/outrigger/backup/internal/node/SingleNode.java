@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.create.LocalTableWriter;
 import dev.outrigger.backup.internal.create.TableWriter;
 import dev.outrigger.backup.internal.jobs.BackupService;
@@ -9,7 +11,11 @@ import dev.outrigger.backup.internal.jobs.RestoreGate;
 import dev.outrigger.backup.internal.jobs.RestoreService;
 import dev.outrigger.backup.internal.jobs.RestoreTask;
 import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.replacement.FoundMarkers;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.restore.BackupTable;
 import dev.outrigger.backup.internal.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.restore.RestoreJob;
 import dev.outrigger.backup.internal.restore.RestorePlan;
@@ -61,8 +67,24 @@ public final class SingleNode implements Topology, RestoreService.Coordinator {
 
     @Override
     public RehearsalTask.Rehearsal rehearsal() {
-        return (id, source, table, repository, control) ->
-                new TableRehearsal(services.restore(), id, source, repository, control).run(table, table.shards());
+        return new RehearsalTask.Rehearsal() {
+            @Override
+            public boolean run(
+                    RestoreId id,
+                    BackupTable source,
+                    ManifestTable table,
+                    BackupRepository repository,
+                    JobControl control)
+                    throws IOException, RejectedRequestException {
+                return new TableRehearsal(services.restore(), id, source, repository, control)
+                        .run(table, shardsRead(table));
+            }
+
+            @Override
+            public List<ManifestShard> shardsRead(ManifestTable table) {
+                return table.shards();
+            }
+        };
     }
 
     @Override

@@ -19,6 +19,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,17 @@ public final class PieceList implements Closeable {
         }
         Source source = sourceOf(stored, file);
         return new PieceList(shard, checkAndCountLines(file, source), source);
+    }
+
+    /** Returns the pieces of a list that is in memory, with the checks of {@link #next}. */
+    public static List<Piece> piecesOf(ManifestShard shard, byte[] text) throws IOException {
+        List<Piece> pieces = new ArrayList<>();
+        try (PieceList list = new PieceList(shard, 0, () -> new ByteArrayInputStream(text))) {
+            for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
+                pieces.add(piece.get());
+            }
+        }
+        return pieces;
     }
 
     /** Leaves all checks to {@link #next}, whose last call compares the hash. Such a list does not know its {@link #size}. */

@@ -66,7 +66,7 @@ public final class StoredFile {
     }
 
     /** See {@link ObjectStore#readExpecting}. */
-    Optional<InputStream> open(long expectedBytes) throws IOException {
+    public Optional<InputStream> open(long expectedBytes) throws IOException {
         return open(() -> store.readExpecting(name, expectedBytes));
     }
 

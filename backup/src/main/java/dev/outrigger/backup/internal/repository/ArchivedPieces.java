@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.SeriesId;
@@ -11,17 +13,18 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Finds archived pieces before a restore needs them. A listing tells which pieces can be archived, but only a request for each tells whether
- * it is archived or thawed. That would take minutes for a large backup, so a random sample of those is asked for. Used by one thread, once.
+ * it is archived or thawed. That would take minutes for a large backup, so a random sample of those is asked for. Used once.
  */
 public final class ArchivedPieces {
 
     private static final int MAX_ASKED = 256;
+
+    /** A reader holds a list of up to 256 KiB, and all together get a sixteenth of the heap. */
+    private static final int HEAP_BYTES_PER_READER = 4 << 20;
 
     private final ObjectStore store;
     private final PieceStore pieces;
@@ -30,27 +33,36 @@ public final class ArchivedPieces {
     private final List<PieceName> sample = new ArrayList<>();
     private long candidates;
 
+    /** Empty if no piece can be archived. */
+    private volatile Optional<ApproximateSet> archivable = Optional.empty();
+
     /** @param store that of the pieces */
     ArchivedPieces(ObjectStore store, PieceStore pieces) {
         this.store = store;
         this.pieces = pieces;
     }
 
+    /** Lists the pieces that can be archived. This need not wait for the check of the lists. */
+    public void list(SeriesId series) throws IOException {
+        store.forEachArchivable(PieceName.prefix(series), object -> {
+            if (archivable.isEmpty()) {
+                archivable = Optional.of(new ApproximateSet(series.hashCode()));
+            }
+            archivable.orElseThrow().add(object.name().value());
+        });
+    }
+
     /**
-     * Checks the pieces of some shards, whose lists are intact.
+     * Checks the pieces of some shards, whose lists are intact. Called after {@link #list}.
      *
      * @return a warning if not all were asked for
      * @throws StoreException if one is archived
      */
-    public Optional<String> requireNone(SeriesId series, List<ManifestShard> shards, int parallelShards)
-            throws IOException {
-        drawSample(series, shards, parallelShards);
-        List<Callable<Boolean>> requests = new ArrayList<>();
-        sample.forEach(name -> requests.add(
-                () -> store.status(name.file()).filter(ObjectStatus::archived).isPresent()));
-        if (BackupRepository.requestThreads("lookup", parallelShards)
-                .runIo(requests)
-                .contains(true)) {
+    public Optional<String> requireNone(SeriesId series, List<ManifestShard> shards) throws IOException {
+        if (archivable.isPresent()) {
+            drawSample(archivable.orElseThrow(), shards);
+        }
+        if (ParallelRequests.of(store).map(sample, this::isArchived).contains(true)) {
             throw PieceStore.archived(series, null);
         }
         return candidates <= MAX_ASKED
@@ -59,25 +71,26 @@ public final class ArchivedPieces {
                         + MAX_ASKED + " of them were checked; dry_run=data reads all");
     }
 
-    private void drawSample(SeriesId series, List<ManifestShard> shards, int parallelShards) throws IOException {
-        ApproximateSet archivable = new ApproximateSet(series.hashCode());
-        AtomicBoolean isAnyArchivable = new AtomicBoolean();
-        store.forEachArchivable(PieceName.prefix(series), object -> {
-            archivable.add(object.name().value());
-            isAnyArchivable.set(true);
-        });
-        if (!isAnyArchivable.get()) {
-            return;
-        }
+    private boolean isArchived(PieceName name) throws IOException {
+        return store.status(name.file()).filter(ObjectStatus::archived).isPresent();
+    }
+
+    private void drawSample(ApproximateSet listed, List<ManifestShard> shards) throws IOException {
         PieceStore.Check collector = piece -> {
-            if (archivable.mayContain(piece.name().file().value())) {
+            if (listed.mayContain(piece.name().file().value())) {
                 offer(piece.name());
             }
             return Optional.empty();
         };
-        List<Callable<Optional<String>>> lists = new ArrayList<>();
-        shards.forEach(shard -> lists.add(() -> pieces.findDamage(shard, collector)));
-        BackupRepository.requestThreads("lookup", parallelShards).runIo(lists);
+        ParallelRequests.of(store)
+                .atMost(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER)
+                .forEach(shards, (ManifestShard shard) -> {
+                    try {
+                        pieces.findDamage(shard, collector);
+                    } catch (InterruptedException e) {
+                        throw Interrupts.toIoException(e);
+                    }
+                });
     }
 
     /** Reservoir sampling: each piece has the same chance, and each dry run asks for other ones. */

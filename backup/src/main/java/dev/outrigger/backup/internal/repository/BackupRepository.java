@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 
 /**
  * The backups at one open location. It alone has the store and the keys, so all access to a location goes through it and its parts. Safe for
@@ -126,6 +127,19 @@ public final class BackupRepository implements AutoCloseable {
                 writtenChanges);
     }
 
+    /** Returns a view of this repository with the same keys, whose requests pass through another store. */
+    BackupRepository through(UnaryOperator<ObjectStore> view) {
+        return new BackupRepository(
+                location, view.apply(store), signer, files.sameKeys(), unwrittenMarks, writtenChanges);
+    }
+
+    /** Notes that the job has read a manifest before it opened this repository. After an outage, that file tells whether the disk is mounted. */
+    public void hasSeenManifest(BackupId backup) {
+        if (store instanceof RetryingStore retrying) {
+            retrying.hasSeen(new BackupNames(backup).manifest());
+        }
+    }
+
     public boolean isDryRun() {
         return store instanceof DryRunStore;
     }
@@ -215,7 +229,7 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Opens the stored bytes of a data file for reading, if it exists. */
     public Optional<InputStream> read(BackupFile file) throws IOException {
-        return StoredFile.of(store, file.name()).open();
+        return StoredFile.of(store, file.name()).open(file.bytes());
     }
 
     /**

@@ -89,10 +89,16 @@ public final class DataFiles {
                 String.join(" ", keys.notes()));
     }
 
-    private synchronized Identities identities(Recipients needed) {
-        if (!needed.encrypt()) {
-            return Identities.NONE;
-        }
+    /** Returns the keys for a view of the location, so that the host is still asked only once. */
+    Encryption sameKeys() {
+        return new Encryption(encryption.recipients(), this::identities);
+    }
+
+    private Identities identities(Recipients needed) {
+        return needed.encrypt() ? identities() : Identities.NONE;
+    }
+
+    private synchronized Identities identities() {
         if (identities == null) {
             identities = encryption.identities().get();
         }
@@ -170,7 +176,7 @@ public final class DataFiles {
     /** Reads every stored byte of a file, and tells whether it has the expected length and hash. Needs no key. */
     public boolean matchesHash(BackupFile file, TransferControl transferControl)
             throws IOException, InterruptedException {
-        Optional<InputStream> found = StoredFile.of(store, file.name()).open();
+        Optional<InputStream> found = StoredFile.of(store, file.name()).open(file.bytes());
         return found.isPresent() && file.matches(found.get(), transferControl);
     }
 }

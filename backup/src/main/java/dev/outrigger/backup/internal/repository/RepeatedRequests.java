@@ -29,6 +29,8 @@ final class RepeatedRequests implements RequestRepeater {
     /** The manifest of the witness, or its lock and then its manifest. */
     private volatile List<ObjectName> witness = List.of();
 
+    private volatile boolean hasFailedOutside;
+
     /** @param store that of the location, without retries */
     RepeatedRequests(Location location, ObjectStore store, Retries retries) {
         this.location = location;
@@ -72,9 +74,14 @@ final class RepeatedRequests implements RequestRepeater {
         });
     }
 
+    /** Notes that a request of the job has failed which is not repeated. */
+    void failedOutside() {
+        hasFailedOutside = true;
+    }
+
     /** A first try is in doubt too while another thread waits. */
     boolean mayBeUnmounted(boolean again) {
-        return again || retries.isWaiting();
+        return again || hasFailedOutside || retries.isWaiting();
     }
 
     Tries begin(String kind) {

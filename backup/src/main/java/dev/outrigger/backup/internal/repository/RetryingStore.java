@@ -37,8 +37,23 @@ final class RetryingStore implements ObjectStore {
 
     /** @param store closed with the result. If it has retries, these take their place */
     static ObjectStore of(Location location, ObjectStore store, Retries retries) {
-        ObjectStore plain = store instanceof RetryingStore retrying ? retrying.store : store;
+        ObjectStore plain = plain(store);
         return retries.isEnabled() ? new RetryingStore(plain, new RepeatedRequests(location, plain, retries)) : plain;
+    }
+
+    /** Returns a store without its retries. */
+    static ObjectStore plain(ObjectStore store) {
+        return store instanceof RetryingStore retrying ? retrying.store : store;
+    }
+
+    /** Notes a failure of the {@linkplain #plain plain} store. The disk may be unmounted since, so missing files are in doubt. */
+    void plainHasFailed() {
+        requests.failedOutside();
+    }
+
+    /** Notes a file that the job has read through another store. */
+    void hasSeen(ObjectName name) {
+        requests.exists(name);
     }
 
     @Override

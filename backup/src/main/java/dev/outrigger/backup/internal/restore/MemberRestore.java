@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.manifest.TableMetadata;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -53,22 +55,28 @@ public final class MemberRestore {
     private final String errorPrefix;
     private final RestorePlans plans;
     private final BackupRepository.Opener repositories;
+    private final OpenBackups backups;
 
     /** The metadata of staged tables, so that they can be put in place even if the backup location is unavailable then. */
     private final Map<Staging, TableMetadata> metadataCache = new ConcurrentHashMap<>();
 
-    /** @param errorPrefix names the member in the error of a table */
+    /**
+     * @param errorPrefix names the member in the error of a table
+     * @param localShards tells which shards of a table this member is likely to stage
+     */
     public MemberRestore(
             RestoreContext context,
             NodeAddress self,
             String errorPrefix,
             RestorePlans plans,
-            BackupRepository.Opener repositories) {
+            BackupRepository.Opener repositories,
+            Function<PlannedTable, Set<Integer>> localShards) {
         this.context = context;
         this.self = self;
         this.errorPrefix = errorPrefix;
         this.plans = plans;
         this.repositories = repositories;
+        this.backups = new OpenBackups(context.throttle(), self, localShards);
     }
 
     /** A step for a table that is not live. */
@@ -131,9 +139,12 @@ public final class MemberRestore {
     private void stage(RestorePlan plan, PlannedTable table, Set<Integer> local, JobControl control) throws Exception {
         Staging key = new Staging(plan.restore(), table.target());
         requireNoExistingTable(plan, table);
-        try (BackupRepository repository = Repositories.open(repositories, plan.location(), control)) {
-            ManifestTable source = source(plan, table, repository);
-            TableMetadata metadata = new RestoreSource(context, repository, plan.backup()).metadata(source);
+        try (BackupRepository opened = Repositories.open(repositories, plan.location(), control)) {
+            OpenBackups.OpenBackup backup = backups.of(plan, opened);
+            ManifestTable source = Optional.ofNullable(backup.tables().get(table.source()))
+                    .orElseThrow(() -> RestoreSource.gone(plan));
+            BackupRepository repository = backup.prefetch().at(opened, control);
+            TableMetadata metadata = new RestoreSource(context, repository, plan).metadata(source);
             List<ManifestShard> missing = missing(plan, table, local, source);
             if (!removeLostShards(plan, table, missing)) {
                 return;
@@ -152,6 +163,9 @@ public final class MemberRestore {
                 throw e;
             }
             metadataCache.put(key, metadata);
+        } catch (StoreException e) {
+            backups.forget(plan.restore()::equals); // The next try may be hours later.
+            throw e;
         }
         control.awaitSlot();
         requireNoExistingTable(plan, table); // The last check: the table may go live after this.
@@ -205,14 +219,9 @@ public final class MemberRestore {
 
     private ManifestTable source(RestorePlan plan, PlannedTable table, BackupRepository repository)
             throws IOException, BadManifestException {
-        return repository
-                .manifests()
-                .backup(plan.backup())
-                .filter(found -> found.token().equals(plan.token()))
-                .flatMap(found -> found.table(table.source()))
-                .orElseThrow(
-                        () -> new BadManifestException("Backup " + plan.backup().clientId()
-                                + " has been deleted or replaced since the restore began. Restore another backup."));
+        return RestoreSource.manifest(plan, repository)
+                .table(table.source())
+                .orElseThrow(() -> RestoreSource.gone(plan));
     }
 
     /** Returns the shards of this member that are not staged, or not recorded in the plan. */
@@ -249,9 +258,9 @@ public final class MemberRestore {
             awaitSpace(needed, control);
         }
         staging.fetch(
-                repository,
+                new RestoreSource(context, repository, plan),
                 control,
-                new BackupTable(plan.backup(), source.name()),
+                source.name(),
                 missing,
                 this::requireSpace,
                 listener);
@@ -413,7 +422,7 @@ public final class MemberRestore {
             return cached;
         }
         try (BackupRepository repository = repositories.open(plan.location())) {
-            return new RestoreSource(context, repository, plan.backup()).metadata(source(plan, table, repository));
+            return new RestoreSource(context, repository, plan).metadata(source(plan, table, repository));
         }
     }
 
@@ -424,6 +433,16 @@ public final class MemberRestore {
             Set<Integer> local = table.progress(self).staged();
             fetch(plan, table, missing(plan, table, local, source), source, repository, control, shard -> {});
         }
+    }
+
+    /** Frees the memory of all restores but those that still have tables to stage. */
+    public void forgetSettled(List<RestorePlan> all) {
+        Set<RestoreId> staging = all.stream()
+                .filter(plan ->
+                        plan.tables().stream().anyMatch(table -> !table.state().isSettled()))
+                .map(RestorePlan::restore)
+                .collect(Collectors.toSet());
+        backups.forget(restore -> !staging.contains(restore));
     }
 
     /** Removes the staged files of a table that has failed. */

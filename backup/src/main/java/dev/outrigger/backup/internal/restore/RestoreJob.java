@@ -53,7 +53,8 @@ public final class RestoreJob {
         this.context = context;
         this.restore = restore;
         this.plans = new RestorePlans(context.plans());
-        this.member = new MemberRestore(context, RestorePlan.SINGLE_NODE, "", plans, repositories);
+        this.member =
+                new MemberRestore(context, RestorePlan.SINGLE_NODE, "", plans, repositories, PlannedTable::shards);
     }
 
     private RestorePlan plan() throws IOException {
@@ -94,6 +95,8 @@ public final class RestoreJob {
                 abort("canceled");
             }
             throw e;
+        } finally {
+            member.forgetSettled(List.of());
         }
     }
 

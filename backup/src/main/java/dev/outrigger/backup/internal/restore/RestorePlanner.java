@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.restore;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
@@ -14,11 +15,15 @@ import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
+import dev.outrigger.backup.internal.repository.ArchivedPieces;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DataFiles;
+import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.series.Series;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -29,6 +34,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /** Plans restores. Checks the backup and all conflicts with existing tables before anything is changed. Used by one thread. */
@@ -36,6 +42,9 @@ public final class RestorePlanner {
 
     /** The number of tables with a warning of their own, since answers and the records of jobs are bounded. */
     public static final int MAX_REMOVALS = 20;
+
+    /** A listing of very many pieces takes 12 MiB. */
+    private static final int HEAP_BYTES_PER_LISTING = 64 << 20;
 
     private final RestoreContext context;
     private final BackupRepository repository;
@@ -94,14 +103,14 @@ public final class RestorePlanner {
         } catch (FailedReadException e) {
             throw unreadable(request, staged, e);
         }
+        if (depth != DryRun.FILES) {
+            requireMetadata(request, staged);
+        }
         LongSummaryStatistics neededBytes = new LongSummaryStatistics();
         for (PlannedTable table : tables) {
             if (table.state() == TableState.STAGING) {
                 ManifestTable source = manifest.table(table.source()).orElseThrow();
 
-                if (depth != DryRun.FILES) {
-                    requireMetadata(request, source);
-                }
                 neededBytes.accept(localShards(source, table.target()).stream()
                         .mapToLong(ManifestShard::rawBytes)
                         .sum()); // The manifest has checked the sum.
@@ -321,17 +330,40 @@ public final class RestorePlanner {
 
     private void requirePieces(RestoreRequest request, SeriesId series, List<ManifestShard> shards)
             throws IOException, RejectedRequestException {
-        Optional<Series.Damage> damage = new Series(repository, series).findMissing(shards, context.parallelShards());
-        if (damage.isPresent()) {
-            throw damaged(request, damage.get().shard().file(), damage.get().reason());
+        ArchivedPieces archived = repository.archivedPieces();
+        List<Series.Damage> damage = new CopyOnWriteArrayList<>();
+        repository
+                .requests()
+                .atMost(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LISTING)
+                .all(
+                        () -> new Series(repository, series)
+                                .findMissing(shards, context.parallelShards())
+                                .ifPresent(damage::add),
+                        () -> archived.list(series));
+        if (!damage.isEmpty()) {
+            throw damaged(request, damage.get(0).shard().file(), damage.get(0).reason());
         }
-        uncheckedPieces = repository.archivedPieces().requireNone(series, shards, context.parallelShards());
+        uncheckedPieces = archived.requireNone(series, shards);
     }
 
-    private void requireMetadata(RestoreRequest request, ManifestTable table)
+    private void requireMetadata(RestoreRequest request, List<ManifestTable> tables)
+            throws IOException, RejectedRequestException {
+        List<Prefetch.Item> items = tables.stream()
+                .flatMap(table -> table.metadata().stream())
+                .map(Prefetch.Item::document)
+                .toList();
+        DataFiles files = new Prefetch(items, Throttle.NONE)
+                .at(repository, JobControl.NONE)
+                .files();
+        for (ManifestTable table : tables) {
+            requireMetadata(request, table, files);
+        }
+    }
+
+    private void requireMetadata(RestoreRequest request, ManifestTable table, DataFiles files)
             throws IOException, RejectedRequestException {
         try {
-            repository.files().metadata(table);
+            files.metadata(table);
         } catch (BadManifestException e) {
             BackupFile file = table.metadata().orElseThrow();
             throw damaged(request, file, String.valueOf(e.getMessage()), DamageText.of(request.backup(), file, e));

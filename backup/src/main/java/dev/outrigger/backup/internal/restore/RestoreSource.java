@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
+import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableMetadata;
@@ -19,9 +20,32 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.Optional;
 
-/** Reads the backup of a restore or rehearsal, and reports each file that is damaged or in doubt. Safe for use by many threads. */
-record RestoreSource(RestoreContext context, BackupRepository repository, BackupId backup) {
+/**
+ * Reads the backup of a restore or rehearsal, and reports each file that is damaged or in doubt. Safe for use by many threads.
+ *
+ * @param plan empty for a rehearsal
+ */
+record RestoreSource(RestoreContext context, BackupRepository repository, BackupId backup, Optional<RestorePlan> plan) {
+
+    RestoreSource(RestoreContext context, BackupRepository repository, RestorePlan plan) {
+        this(context, repository, plan.backup(), Optional.of(plan));
+    }
+
+    /** Reads the manifest of the backup for which a plan was made. */
+    static Manifest manifest(RestorePlan plan, BackupRepository repository) throws IOException, BadManifestException {
+        return repository
+                .manifests()
+                .backup(plan.backup())
+                .filter(found -> found.token().equals(plan.token()))
+                .orElseThrow(() -> gone(plan));
+    }
+
+    static BadManifestException gone(RestorePlan plan) {
+        return new BadManifestException("Backup " + plan.backup().clientId()
+                + " has been deleted or replaced since the restore began. Restore another backup.");
+    }
 
     /** Reads the metadata of a table. */
     TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
@@ -38,7 +62,7 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
 
     /** Downloads a shard to a directory. */
     void fetch(ShardDownload download, TableName table, ManifestShard shard, Path directory)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, BadManifestException {
         try {
             download.fetch(table, shard, ArchiveDestination.directory(directory));
         } catch (BadManifestException | CorruptArchiveException e) {
@@ -64,7 +88,8 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
     }
 
     /** Reports a file if it is in doubt, and returns what to throw. */
-    private StoreException unread(BackupFile file, FailedReadException failure) throws IOException {
+    private StoreException unread(BackupFile file, FailedReadException failure)
+            throws IOException, BadManifestException {
         if (!repository.isDoubt(failure, backup)) {
             return failure;
         }
@@ -72,7 +97,10 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
         return new FileInDoubtException(backup, failure);
     }
 
-    private void report(BackupFile file, String reason) {
+    private void report(BackupFile file, String reason) throws IOException, BadManifestException {
+        if (plan.isPresent()) {
+            manifest(plan.get(), repository); // It was read for the first table, and a deleted backup is not damaged.
+        }
         context.damageListener().damaged(repository.location(), backup, file, reason);
     }
 }

@@ -98,7 +98,8 @@ public final class TableRehearsal {
     private boolean rehearse(ManifestTable table, List<ManifestShard> shards) throws Exception {
         context.priority().throwIfRestoring();
         repository.files().requireKey(table.recipients());
-        TableMetadata metadata = new RestoreSource(context, repository, source.backup()).metadata(table);
+        RestoreSource backup = new RestoreSource(context, repository, source.backup(), Optional.empty());
+        TableMetadata metadata = backup.metadata(table);
         Set<Integer> ids = shards.stream().map(ManifestShard::id).collect(Collectors.toSet());
         List<ShardDescription> descriptions = metadata.shards().stream()
                 .filter(shard -> ids.contains(shard.id()))
@@ -107,9 +108,9 @@ public final class TableRehearsal {
         long reserve = RehearsalSpace.require(context, id, table.name(), shards);
         TableRestore staging = new TableRestore(context, id, table.name());
         staging.fetch(
-                repository,
+                backup,
                 control,
-                source,
+                source.name(),
                 shards,
                 bytes -> RehearsalSpace.require(context, table.name(), bytes, reserve),
                 shard -> {});

@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -67,10 +66,10 @@ public final class TableRestore {
      *
      * @throws Exception as {@link ShardDownload#fetch} does, or if the host has no staging directory
      */
-    public void fetch(
-            BackupRepository repository,
+    void fetch(
+            RestoreSource backup,
             JobControl control,
-            BackupTable source,
+            TableName source,
             List<ManifestShard> shards,
             SpaceCheck afterWait,
             ShardListener listener)
@@ -78,14 +77,13 @@ public final class TableRestore {
         long bytes = shards.stream().mapToLong(ManifestShard::rawBytes).sum();
         control.remaining(bytes, shards.size());
         DownloadSpace space = new DownloadSpace(control, bytes, afterWait);
-        ShardDownload download = new ShardDownload(repository, context.throttle(), space);
-        RestoreSource backup = new RestoreSource(context, repository, source.backup());
+        ShardDownload download = new ShardDownload(backup.repository(), context.throttle(), space);
         List<Callable<Boolean>> work = new ArrayList<>();
         for (ManifestShard shard : shards) {
             work.add(() -> {
                 clear(List.of(shard));
                 try {
-                    backup.fetch(download, source.name(), shard, stagingDirectory(shard.id()));
+                    backup.fetch(download, source, shard, stagingDirectory(shard.id()));
                 } catch (Exception e) {
                     clear(shard, e);
                     throw space.causeOf(e);

@@ -11,8 +11,10 @@ import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.internal.pieces.PieceList;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.spi.Throttle;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -64,12 +66,18 @@ final class HashCheck {
 
     /** Adds the pieces of a backup that this job has just read in full and found intact. */
     void remember(Manifest intact, ReadPieces known) throws IOException {
+        List<BackupPart> parts = BackupPart.of(intact).stream()
+                .filter(part -> part.shard().flatMap(ManifestShard::pieces).isPresent())
+                .toList();
+        List<Prefetch.Item> lists = parts.stream()
+                .map(BackupPart::file)
+                .map(Prefetch.Item::document)
+                .toList();
+        BackupRepository ahead = new Prefetch(lists, throttle).at(repository, control);
         try {
-            for (BackupPart part : BackupPart.of(intact)) {
-                if (part.shard().flatMap(ManifestShard::pieces).isPresent()) {
-                    awaitThrottle(part);
-                    remember(part.shard().orElseThrow(), known.begin());
-                }
+            for (BackupPart part : parts) {
+                awaitThrottle(part);
+                remember(ahead.pieces(), part.shard().orElseThrow(), known.begin());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -77,14 +85,15 @@ final class HashCheck {
         }
     }
 
-    private void remember(ManifestShard shard, ReadPieces.Reading reading) throws IOException, InterruptedException {
+    private void remember(PieceStore pieces, ManifestShard shard, ReadPieces.Reading reading)
+            throws IOException, InterruptedException {
         PieceStore.Check claim = piece -> {
             control.throwIfStopped();
             reading.claim(piece);
             return Optional.empty();
         };
         // Only the list's hash tells that these are the lines which the verification has read.
-        if (repository.pieces().findDamage(shard, claim).isEmpty()) {
+        if (pieces.findDamage(shard, claim).isEmpty()) {
             reading.pass();
         }
     }

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.DataFiles;
+import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationResult;
@@ -41,6 +42,7 @@ public final class Verification {
     private final int parallelShards;
     private final BackupRepository repository;
     private final JobControl control;
+    private final Throttle throttle;
     private final StoredManifests manifests;
     private final DataFiles files;
     private final HashCheck hashes;
@@ -56,6 +58,7 @@ public final class Verification {
         this.parallelShards = parallelShards;
         this.repository = repository;
         this.control = control;
+        this.throttle = throttle;
         this.manifests = repository.manifests();
         this.files = repository.files();
         this.hashes = new HashCheck(repository, control, throttle);
@@ -148,11 +151,12 @@ public final class Verification {
                 shards.stream().mapToLong(ManifestShard::rawBytes).sum(),
                 shards.size());
         Map<ObjectName, Optional<StoredObject>> stored = lookUp(parts);
+        Verification ahead = prefetching(parts, known.isEmpty());
         List<Callable<Optional<DamagedFile>>> work = new ArrayList<>();
         for (BackupPart part : parts) {
             work.add(() -> {
                 try {
-                    return verify(part, stored, receiver, known);
+                    return ahead.verify(part, stored, receiver, known);
                 } catch (FailedReadException e) {
                     if (!doubtIsDamage || !repository.isDoubt(e, manifest.id())) {
                         throw e;
@@ -170,6 +174,17 @@ public final class Verification {
             throw RejectedRequestException.noBackup(manifest.id(), Optional.empty());
         }
         return damaged;
+    }
+
+    /** @param allPieces false if the job skips those that it has read for another backup */
+    private Verification prefetching(List<BackupPart> parts, boolean allPieces) {
+        List<Prefetch.Item> items = parts.stream()
+                .map(part -> new Prefetch.Item(
+                        part.file(),
+                        part.shard().filter(shard -> allPieces || shard.pieces().isEmpty())))
+                .toList();
+        return new Verification(
+                new Prefetch(items, throttle).at(repository, control), control, throttle, parallelShards);
     }
 
     /** Asks for all files at once, so that a failure names all that are archived. If the store fails for a file, each part asks for itself. */

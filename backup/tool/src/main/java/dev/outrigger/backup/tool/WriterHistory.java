@@ -1,6 +1,5 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Deletion;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -27,7 +25,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 final class WriterHistory {
 
-    private static final int PARALLEL_READS = 4;
+    /** A manifest takes several times its length while it is parsed. */
+    private static final int HEAP_BYTES_PER_MANIFEST_BYTE = 32;
 
     private final BackupRepository repository;
     private final StoredManifests unchecked;
@@ -78,14 +77,18 @@ final class WriterHistory {
     }
 
     private void readManifests() throws IOException {
-        List<Callable<Optional<PastBackup>>> work = new ArrayList<>();
-        listing.index().forEach((id, sequence) -> work.add(() -> readIndexed(id, sequence)));
-        listing.unindexed().forEach(id -> work.add(() -> readUnindexed(id)));
-        backups = new ShardThreads("list", PARALLEL_READS)
-                .runIo(work).stream()
-                        .flatMap(Optional::stream)
-                        .sorted(PastBackup.NEWEST_FIRST)
-                        .toList();
+        List<BackupId> ids = new ArrayList<>(listing.index().keySet());
+        ids.addAll(listing.unindexed());
+        long fitting = Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MANIFEST_BYTE / listing.largestManifestBytes();
+        backups = repository.requests().atMost(fitting).map(ids, this::readBackup).stream()
+                .flatMap(Optional::stream)
+                .sorted(PastBackup.NEWEST_FIRST)
+                .toList();
+    }
+
+    private Optional<PastBackup> readBackup(BackupId id) throws IOException {
+        Long sequence = listing.index().get(id);
+        return sequence == null ? readUnindexed(id) : readIndexed(id, sequence);
     }
 
     private Optional<PastBackup> readIndexed(BackupId id, long sequence) throws IOException {

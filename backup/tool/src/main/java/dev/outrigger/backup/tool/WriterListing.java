@@ -36,6 +36,7 @@ final class WriterListing {
     private final Set<BackupId> passed = new HashSet<>();
     private final List<HoldName> holds = new ArrayList<>();
     private final List<InterimName> interims = new ArrayList<>();
+    private long largestManifestBytes = 1;
 
     private WriterListing(WriterName writer) {
         this.writer = writer.encoded();
@@ -43,7 +44,7 @@ final class WriterListing {
 
     static WriterListing read(BackupRepository repository, WriterName writer) throws IOException {
         WriterListing listing = new WriterListing(writer);
-        repository.forEach((file, object) -> listing.add(file));
+        repository.forEach((file, object) -> listing.add(file, object.bytes()));
         return listing;
     }
 
@@ -62,6 +63,10 @@ final class WriterListing {
                         byData.getOrDefault(true, List.of()).stream(),
                         byData.getOrDefault(false, List.of()).stream().limit(MAX_LIKELY_TOMBSTONES))
                 .toList();
+    }
+
+    long largestManifestBytes() {
+        return largestManifestBytes;
     }
 
     boolean hasManifest(BackupId id) {
@@ -86,11 +91,12 @@ final class WriterListing {
         return new Losses(holds, interims);
     }
 
-    private void add(RepositoryFile file) {
+    private void add(RepositoryFile file, long bytes) {
         if (file instanceof DataFileName data) {
             withData.addAll(data.possibleIds());
         } else if (file instanceof RepositoryFile.ManifestName manifest) {
             manifests.add(manifest.id());
+            largestManifestBytes = Math.max(largestManifestBytes, bytes);
         } else if (file instanceof IndexEntry entry && entry.writer().equals(writer)) {
             index.merge(entry.id(), entry.sequence(), Math::max);
         } else if (file instanceof IndexEntry entry) {

@@ -92,7 +92,15 @@ public final class Reconciler {
         this.plans = new RestorePlans(context.plans());
         this.workers = new RestoreWorkers(staging, others, clock, node::nanoTime, node, node::retries);
         this.errorPrefix = "Member " + Obstacles.names(Set.of(placement.self())) + " could not do its part. ";
-        this.memberRestore = new MemberRestore(context, placement.self(), errorPrefix, plans, node);
+        this.memberRestore = new MemberRestore(
+                context,
+                placement.self(),
+                errorPrefix,
+                plans,
+                node,
+                table -> Replicas.of(placement, table)
+                        .map(replicas -> replicas.shardsOf(placement.self()))
+                        .orElse(Set.of()));
     }
 
     /**
@@ -153,6 +161,7 @@ public final class Reconciler {
             RestorePlans.Listing found = plans.list();
             failing = false;
             removeOrphans(found);
+            memberRestore.forgetSettled(found.plans());
             node.maintainClaims(found);
             for (RestorePlan plan : found.plans()) {
                 if (plan.isDraft()) {

@@ -1,0 +1,150 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Fetches the small files of a backup before their turn, across shards and tables. A reader that needs one of them fetches a batch of the
+ * following ones with it. So no thread outlives a read, and the job still unpacks shards and calls the host in its own order.
+ *
+ * <p>It decides nothing. If a file is missing or fails, its reader asks the store itself, and finds the damage or waits for the end of the
+ * outage. Readers check all hashes, and ask the throttle. Safe for use by many threads.
+ */
+public final class Prefetch {
+
+    private static final int MAX_BATCH_BYTES = 8 << 20;
+
+    /** A throttle lets one transfer of this size run ahead of its rate anyway. */
+    private static final int THROTTLED_BATCH_BYTES = 1 << 20;
+
+    private static final int BATCHES_IN_HEAP = 32;
+    private static final int MAX_BATCH_ITEMS = 256;
+
+    /** Fewer files at once would save less than it costs that nothing is unpacked meanwhile. */
+    private static final int MIN_BATCH_ITEMS = 8;
+
+    private final List<Item> items;
+    private final long batchBytes;
+
+    /** The first item that was in no batch. Guarded by this. */
+    private int next;
+
+    /** The latest batch, and the one before it, whose last readers may still be at work. */
+    private volatile List<PrefetchBatch> batches = List.of();
+
+    /**
+     * A file that a job will read.
+     *
+     * @param shard present if the job reads the data of a shard, and not only a document
+     */
+    public record Item(BackupFile file, Optional<ManifestShard> shard) {
+
+        /** Returns the metadata of a table, or a list without its pieces. */
+        public static Item document(BackupFile file) {
+            return new Item(file, Optional.empty());
+        }
+
+        public static Item of(ManifestShard shard) {
+            return new Item(shard.file(), Optional.of(shard));
+        }
+
+        /** Returns the metadata of a table, and then some of its shards. */
+        public static List<Item> of(ManifestTable table, List<ManifestShard> shards) {
+            List<Item> items = new ArrayList<>();
+            table.metadata().map(Item::document).ifPresent(items::add);
+            shards.forEach(shard -> items.add(of(shard)));
+            return items;
+        }
+
+        boolean hasPieces() {
+            return shard.flatMap(ManifestShard::pieces).isPresent();
+        }
+
+        private long bytes() {
+            return shard.map(ManifestShard::sizeBytes).orElse(file.bytes());
+        }
+    }
+
+    /**
+     * Sends no request yet.
+     *
+     * @param items in the order in which the job begins to read them; it may leave some out
+     * @param throttle that of the readers
+     */
+    public Prefetch(List<Item> items, Throttle throttle) {
+        this.batchBytes = Math.min(
+                throttle.equals(Throttle.NONE) ? MAX_BATCH_BYTES : THROTTLED_BATCH_BYTES,
+                Runtime.getRuntime().maxMemory() / BATCHES_IN_HEAP);
+        long small = batchBytes / MIN_BATCH_ITEMS;
+        this.items = items.stream()
+                .filter(item -> item.file().bytes() <= small)
+                .map(item -> item.bytes() <= small ? item : Item.document(item.file()))
+                .toList();
+    }
+
+    /** Returns a view of a repository that reads through this prefetch. It needs no closing. */
+    public BackupRepository at(BackupRepository repository, JobControl control) {
+        return repository.requests().limit() == 1 || items.size() < 2
+                ? repository
+                : repository.through(
+                        store -> new PrefetchingStore(store, name -> file(name, store, control), this::take));
+    }
+
+    private Optional<byte[]> file(ObjectName name, ObjectStore store, JobControl control) throws IOException {
+        // A reader that asks for the manifest after a failure must not wait for a batch.
+        if (batches.stream().noneMatch(batch -> batch.covers(name))
+                && DataFileName.of(name).isPresent()) {
+            control.awaitSlot();
+            StoreWatch.current().call(() -> fetchFrom(name, RetryingStore.plain(store), control));
+        }
+        if (store instanceof RetryingStore retrying && batches.stream().anyMatch(PrefetchBatch::hasFailed)) {
+            retrying.plainHasFailed();
+        }
+        return take(name);
+    }
+
+    private Optional<byte[]> take(ObjectName name) {
+        return batches.stream().flatMap(batch -> batch.take(name).stream()).findFirst();
+    }
+
+    /** Returns false if the file is not among those that are left. */
+    private synchronized boolean fetchFrom(ObjectName name, ObjectStore store, JobControl control) throws IOException {
+        int wanted = next;
+        while (wanted < items.size() && !items.get(wanted).file().name().equals(name)) {
+            wanted++;
+        }
+        if (wanted == items.size()) {
+            return false;
+        }
+        // Parallel readers overtake each other, but a long gap is a table that the job has left out.
+        int first = wanted < endOfBatch(next) ? next : wanted;
+        next = endOfBatch(first);
+        List<PrefetchBatch> last = batches.stream().limit(1).toList();
+        batches = last;
+        PrefetchBatch batch = PrefetchBatch.fetch(items.subList(first, next), store, control);
+        batches = Stream.concat(Stream.of(batch), last.stream()).toList();
+        return true;
+    }
+
+    private int endOfBatch(int first) {
+        int end = first;
+        long bytes = 0;
+        while (end < Math.min(items.size(), first + MAX_BATCH_ITEMS)
+                && bytes + items.get(end).bytes() <= batchBytes) {
+            bytes += items.get(end++).bytes();
+        }
+        return end;
+    }
+}

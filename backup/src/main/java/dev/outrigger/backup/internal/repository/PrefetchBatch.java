@@ -1,0 +1,119 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelRequests;
+import dev.outrigger.backup.internal.manifest.BackupFile;
+import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.pieces.Piece;
+import dev.outrigger.backup.internal.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.Prefetch.Item;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** The content of small files that a {@link Prefetch} has requested together. Safe for use by many threads. */
+final class PrefetchBatch {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** A thread that reads from a disk gets a direct buffer of this size. */
+    private static final int STEP_BYTES = 64 << 10;
+
+    private final Set<ObjectName> covered;
+
+    /** Metadata and lists with the right hash, which a job may read twice. */
+    private final Map<ObjectName, byte[]> documents = new ConcurrentHashMap<>();
+
+    /** Archives and pieces. Each is given out once, so a reader that doubts it gets a second answer from the store. */
+    private final Map<ObjectName, byte[]> data = new ConcurrentHashMap<>();
+
+    private volatile boolean hasFailed;
+
+    private PrefetchBatch(List<Item> items) {
+        this.covered = items.stream().map(item -> item.file().name()).collect(Collectors.toSet());
+    }
+
+    /**
+     * Fetches the files, and then their pieces. Ends at the first failure.
+     *
+     * @param store repeats no request, since a bad file must not hold up the tables before it
+     */
+    static PrefetchBatch fetch(List<Item> items, ObjectStore store, JobControl control) throws IOException {
+        PrefetchBatch batch = new PrefetchBatch(items);
+        ParallelRequests requests = ParallelRequests.of(store);
+        try {
+            List<Piece> pieces = requests.map(items, (Item item) -> batch.fetchFile(item, store, control)).stream()
+                    .flatMap(List::stream)
+                    .distinct()
+                    .toList();
+            requests.forEach(pieces, (Piece piece) -> {
+                ObjectName name = piece.name().file();
+                read(store.pieces(), name, piece.bytes(), control).ifPresent(bytes -> batch.data.put(name, bytes));
+            });
+        } catch (IOException e) {
+            Interrupts.throwIfInterrupted(e);
+            batch.hasFailed = true;
+            LOG.debug("Some files of a backup could not be fetched before their turn", e);
+        }
+        return batch;
+    }
+
+    /** Returns the pieces that are wanted with the file. */
+    private List<Piece> fetchFile(Item item, ObjectStore store, JobControl control) throws IOException {
+        BackupFile file = item.file();
+        Optional<byte[]> found = read(store, file.name(), file.bytes(), control);
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        byte[] content = found.get();
+        if (item.shard().isPresent() && !item.hasPieces()) {
+            data.put(file.name(), content);
+        } else if (file.matches(content.length, Sha256.of(content))) {
+            documents.put(file.name(), content);
+            return item.hasPieces() ? PieceList.piecesOf(item.shard().orElseThrow(), content) : List.of();
+        }
+        return List.of();
+    }
+
+    /** Returns the content of a file that exists and has the expected length. */
+    private static Optional<byte[]> read(ObjectStore store, ObjectName name, long bytes, JobControl control)
+            throws IOException {
+        control.throwIfStopped();
+        Optional<InputStream> stored = store.readExpecting(name, bytes);
+        if (stored.isEmpty()) {
+            return Optional.empty();
+        }
+        try (InputStream in = stored.get()) {
+            byte[] content = new byte[Math.toIntExact(bytes)];
+            int length = 0;
+            int count = 1;
+            while (length < content.length && count > 0) {
+                count = in.readNBytes(content, length, Math.min(STEP_BYTES, content.length - length));
+                length += count;
+            }
+            return length == content.length && in.read() < 0 ? Optional.of(content) : Optional.empty();
+        }
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    /** Tells whether a file belongs to this batch, even if it could not be fetched. */
+    boolean covers(ObjectName name) {
+        return covered.contains(name);
+    }
+
+    Optional<byte[]> take(ObjectName name) {
+        return Optional.ofNullable(documents.get(name)).or(() -> Optional.ofNullable(data.remove(name)));
+    }
+}

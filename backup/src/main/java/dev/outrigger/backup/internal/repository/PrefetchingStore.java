@@ -1,0 +1,87 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/** Answers reads from a {@link Prefetch} where it can, and passes all else on. Safe for use by many threads. */
+final class PrefetchingStore extends ReadingStore {
+
+    private final ObjectStore store;
+    private final Source files;
+    private final Source pieces;
+
+    /** Has the content of some files. */
+    @FunctionalInterface
+    interface Source {
+        Optional<byte[]> take(ObjectName name) throws IOException;
+    }
+
+    PrefetchingStore(ObjectStore store, Source files, Source pieces) {
+        super(store);
+        this.store = store;
+        this.files = files;
+        this.pieces = pieces;
+    }
+
+    @Override
+    public Optional<InputStream> read(ObjectName name) throws IOException {
+        Optional<byte[]> content = files.take(name);
+        return content.isPresent() ? Optional.of(new ByteArrayInputStream(content.get())) : store.read(name);
+    }
+
+    @Override
+    public Optional<byte[]> read(ObjectName name, int maxBytes) throws IOException {
+        Optional<byte[]> content = files.take(name).filter(bytes -> bytes.length <= maxBytes);
+        return content.isPresent() ? content : store.read(name, maxBytes);
+    }
+
+    @Override
+    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
+        Optional<byte[]> content = files.take(name);
+        return content.isPresent()
+                ? Optional.of(new ByteArrayInputStream(content.get()))
+                : store.readExpecting(name, bytes);
+    }
+
+    @Override
+    public ObjectStore pieces() throws IOException {
+        return new PrefetchingStore(store.pieces(), pieces, pieces);
+    }
+
+    @Override
+    public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
+        return store.create(name, maxBytes);
+    }
+
+    @Override
+    public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
+        return store.putIfAbsent(name, content);
+    }
+
+    @Override
+    public StoredObject replace(ObjectName name, byte[] content) throws IOException {
+        return store.replace(name, content);
+    }
+
+    @Override
+    public void delete(ObjectName name) throws IOException {
+        store.delete(name);
+    }
+
+    @Override
+    public int removeUnfinished(String prefix, boolean dryRun) throws IOException {
+        return store.removeUnfinished(prefix, dryRun);
+    }
+
+    @Override
+    public StoreCapabilities probe(String owner) throws IOException {
+        return store.probe(owner);
+    }
+}
