@@ -43,7 +43,11 @@ final class Coverage {
         PIECES_KEPT_FOR_A_LIST,
         /** A result rests on pieces that were read for another backup. */
         VERIFICATIONS_THAT_SHARE,
-        RETRIES_IN_PLACE
+        RETRIES_IN_PLACE,
+        /** Another branch of the same process has run while a request was on its way. */
+        OVERTAKEN_REQUESTS,
+        REQUESTS_AFTER_A_FAILED_BRANCH,
+        LATE_WRITES_OF_KILLED_BRANCHES
     }
 
     private final Map<Event, Long> counts = new EnumMap<>(Event.class);

@@ -45,6 +45,7 @@ final class SimulatedProcess implements MemoryStore.Hook {
     private final String name;
     private final StoreFaults faults;
     private final Work work;
+    private final Optional<Branches> branches;
     private final Semaphore turn = new Semaphore(0);
     private final Semaphore waiting = new Semaphore(0);
 
@@ -58,6 +59,11 @@ final class SimulatedProcess implements MemoryStore.Hook {
     private Throwable failure;
     private Boot boot;
 
+    /** Whether the process has died in another branch while the present operation was on its way. */
+    private boolean isCutOff;
+
+    private int writesOnTheirWay;
+
     /** The number of further turns of others for which the process is paused. */
     private int pausedFor;
 
@@ -68,11 +74,12 @@ final class SimulatedProcess implements MemoryStore.Hook {
     private BiPredicate<Operation, String> stop = NOWHERE;
 
     /** Creates a process that executes nothing before its first turn. */
-    SimulatedProcess(SimulatedNode node, String name, StoreFaults faults, Work work) {
+    SimulatedProcess(SimulatedNode node, String name, StoreFaults faults, Work work, Optional<Branches> branches) {
         this.node = node;
         this.name = name;
         this.faults = faults;
         this.work = work;
+        this.branches = branches;
     }
 
     /** Returns the boot in which the process writes shards; null if it writes none. */
@@ -120,7 +127,11 @@ final class SimulatedProcess implements MemoryStore.Hook {
 
     private void execute() {
         try {
-            work.run();
+            if (branches.isPresent()) {
+                branches.get().run(work);
+            } else {
+                work.run();
+            }
         } catch (Throwable e) {
             failure = e;
         } finally {
@@ -208,6 +219,29 @@ final class SimulatedProcess implements MemoryStore.Hook {
         return dead ? "killed" : failure == null ? "done" : String.valueOf(failure);
     }
 
+    /** Returns a hook before and after which other branches of the process may run. */
+    MemoryStore.Hook interleaving(MemoryStore.Hook hook) {
+        if (branches.isEmpty()) {
+            return hook;
+        }
+        return new MemoryStore.Hook() {
+            @Override
+            public <T> T run(Operation operation, String object, Step<T> step) throws IOException {
+                boolean wasAlive = !dead;
+                int writes = StoreFaults.writes(operation) ? 1 : 0;
+                writesOnTheirWay += writes;
+                return branches.get().operate(() -> {
+                    writesOnTheirWay -= writes;
+                    if (writesOnTheirWay > 0) {
+                        faults.hasten(); // Random faults rarely meet this moment.
+                    }
+                    isCutOff = wasAlive && dead;
+                    return hook.run(operation, object, step);
+                });
+            }
+        };
+    }
+
     @Override
     public <T> T run(Operation operation, String object, Step<T> step) throws IOException {
         if ((operationsLeft == 0 || (!runsToEnd && stop.test(operation, object))) && !dead) {
@@ -215,6 +249,9 @@ final class SimulatedProcess implements MemoryStore.Hook {
             endTurn();
         }
         if (dead) {
+            if (isCutOff && StoreFaults.writes(operation) && branches.orElseThrow().outlivesProcess()) {
+                faults.addLateWrite(step);
+            }
             throw new Death();
         }
         operationsLeft--;

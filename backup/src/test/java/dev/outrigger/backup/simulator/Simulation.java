@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.BackupNames;
@@ -47,6 +48,7 @@ final class Simulation {
     private final Choices choices;
     private final ExecutorService threads;
     private final Random names;
+    private final Optional<Random> orders;
     private final SimulatedActions actions;
     private final SimulatedClock.Time time = new SimulatedClock.Time();
     private final SimulatedClock storeClock = new SimulatedClock(time);
@@ -82,12 +84,14 @@ final class Simulation {
     /** A process that has not ended, and its job if it makes several attempts. */
     private record Running(SimulatedProcess process, Optional<SimulatedJob> job, Deleter deleter) {}
 
-    Simulation(Choices choices, ExecutorService threads) {
+    /** @param reorders whether the {@link Branches} of a process interleave, or run one after the other */
+    Simulation(Choices choices, ExecutorService threads, boolean reorders) {
         this.choices = choices;
         this.threads = threads;
         choices.beginStep(true);
         int seed = choices.next(1 << 20);
         this.names = new Random(seed);
+        this.orders = reorders ? Optional.of(new Random(~seed)) : Optional.empty();
         this.keys = new SimulatedKeys(choices, seed % 2 == 1);
         this.hasIncrements = seed / 2 % 2 == 1;
         this.hasCalendar = seed / 4 % 2 == 1;
@@ -102,6 +106,7 @@ final class Simulation {
                 .filter(any -> hasCalendar && seed / 64 % 2 == 1);
         this.lostDisks = Optional.of(new LostDisks(choices, this, actions, place, checks, time))
                 .filter(any -> hasCalendar && seed / 128 % 2 == 1);
+        place.allowParallelRequests(reorders ? Branches.MAX_AT_ONCE : 1);
         place.setClock(storeClock);
         place.delayListingOfPieces(LISTING_DELAYS.get(seed / 8 % LISTING_DELAYS.size()));
         if (choices.oneIn(2)) {
@@ -197,6 +202,14 @@ final class Simulation {
 
     /** Plays the history. */
     void run() throws IOException {
+        // The checks use the library too, and need no threads.
+        StoreWatch.scheduledBy(calls -> calls.forEach(Runnable::run)).run(() -> {
+            play();
+            return true;
+        });
+    }
+
+    private void play() throws IOException {
         if (hasCalendar) {
             fillCalendar();
         }
@@ -343,9 +356,9 @@ final class Simulation {
             Deleter deleter,
             SimulatedProcess.Work work) {
         SimulatedProcess process =
-                new SimulatedProcess(node, ++started + " on " + node + ": " + name, storeFaults, work);
-        store.setHook(overtaking.watching(
-                checks.watching(deleter.watching(process, this, checks), process, own), process, deleter));
+                new SimulatedProcess(node, ++started + " on " + node + ": " + name, storeFaults, work, orders.map(seeds -> new Branches(seeds.nextLong(), threads, coverage)));
+        store.setHook(process.interleaving(overtaking.watching(
+                checks.watching(deleter.watching(process, this, checks), process, own), process, deleter)));
         running.add(new Running(process, job, deleter));
         history.add("begin " + process + (keys.areUsed() ? " " + own : ""));
         return process;
@@ -440,7 +453,7 @@ final class Simulation {
 
     /** Sends a request to another node. It is an operation of the active process, which faults concern. */
     <T> T call(String request, MemoryStore.Step<T> step) throws IOException {
-        return active.run(MemoryStore.Operation.PROBE, request, step);
+        return active.interleaving(active).run(MemoryStore.Operation.PROBE, request, step);
     }
 
     /** Lets the active process wait for others. If it runs to its end, they do so first, unless they are paused. */

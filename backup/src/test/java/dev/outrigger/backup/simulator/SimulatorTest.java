@@ -79,21 +79,22 @@ class SimulatorTest {
 
     private static Simulation play(long seed) throws IOException {
         Choices choices = Choices.of(seed);
-        Simulation simulation = new Simulation(choices, THREADS);
+        boolean reorders = seed % 2 == 0;
+        Simulation simulation = new Simulation(choices, THREADS, reorders);
         try {
             simulation.run();
         } catch (Violation violation) {
             throw new AssertionError(
-                    "-Dstress.simulator=1 -Dstress.seed=" + seed + "\n" + reduce(choices.steps(), violation),
+                    "-Dstress.simulator=1 -Dstress.seed=" + seed + "\n" + reduce(choices.steps(), reorders, violation),
                     violation);
         }
         return simulation;
     }
 
     /** Returns a short history with the same kind of violation. */
-    private static String reduce(List<List<Integer>> steps, Violation violation) throws IOException {
+    private static String reduce(List<List<Integer>> steps, boolean reorders, Violation violation) throws IOException {
         Simulation shortest = new Simulation(
-                Choices.repeat(HistoryReduction.reduce(steps, shorter -> fails(shorter, violation))), THREADS);
+                Choices.repeat(HistoryReduction.reduce(steps, shorter -> fails(shorter, reorders, violation))), THREADS, reorders);
         try {
             shortest.run();
             return "";
@@ -102,9 +103,9 @@ class SimulatorTest {
         }
     }
 
-    private static boolean fails(List<List<Integer>> steps, Violation violation) {
+    private static boolean fails(List<List<Integer>> steps, boolean reorders, Violation violation) {
         try {
-            new Simulation(Choices.repeat(steps), THREADS).run();
+            new Simulation(Choices.repeat(steps), THREADS, reorders).run();
             return false;
         } catch (Violation other) {
             return other.kind().equals(violation.kind());
@@ -116,7 +117,7 @@ class SimulatorTest {
     @Test
     void aSeedRepeatsItsHistory() throws IOException {
         for (long seed = 0; seed < 20; seed++) {
-            assertThat(history(seed)).isEqualTo(history(seed)).hasSizeGreaterThan(30);
+            assertThat(play(seed).history()).isEqualTo(play(seed).history()).hasSizeGreaterThan(30);
         }
     }
 
@@ -154,8 +155,9 @@ class SimulatorTest {
         assertThat(history(44_874_914_803_811L)).contains("begin 24 on n1: declare t2 dropped");
     }
 
+    /** Plays a history without reordering. */
     private static List<String> history(long seed) throws IOException {
-        Simulation simulation = new Simulation(Choices.of(seed), THREADS);
+        Simulation simulation = new Simulation(Choices.of(seed), THREADS, false);
         simulation.run();
         return simulation.history();
     }

@@ -44,12 +44,21 @@ final class StoreFaults {
         atRecord = Optional.of(fault);
     }
 
+    /** Lets the planned fault, if there is one, occur at the next operation. */
+    void hasten() {
+        operationsBefore = 0;
+    }
+
     void planNone() {
         planned = Optional.empty();
     }
 
     void setUnreachable(boolean unreachable) {
         this.unreachable = unreachable;
+    }
+
+    static boolean writes(Operation operation) {
+        return WRITES.contains(operation);
     }
 
     /** Returns whether an operation creates an object if its name is free. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -26,6 +27,14 @@ public final class ShardThreads {
 
     private final String name;
     private final int count;
+
+    /** Takes the place of the threads, whatever their count, so that a simulator decides how the calls interleave. */
+    @FunctionalInterface
+    public interface Scheduler {
+
+        /** Returns when all calls have ended. */
+        void runAll(List<? extends FutureTask<?>> calls);
+    }
 
     /**
      * Creates no thread yet.
@@ -67,7 +76,21 @@ public final class ShardThreads {
         if (work.isEmpty()) {
             return List.of();
         }
+        Optional<Scheduler> scheduler = StoreWatch.current().scheduler();
+        if (scheduler.isPresent()) {
+            return work.size() == 1 ? runHere(work) : runScheduled(work, scheduler.get());
+        }
         return count == 0 ? runHere(work) : runOnThreads(work);
+    }
+
+    private static <T> List<T> runScheduled(List<? extends Callable<T>> work, Scheduler scheduler) throws Exception {
+        Failures failures = new Failures();
+        List<FutureTask<T>> tasks = new ArrayList<>();
+        for (Callable<T> call : work) {
+            tasks.add(task(call, failures));
+        }
+        scheduler.runAll(tasks);
+        return results(tasks, failures);
     }
 
     private static <T> List<T> runHere(List<? extends Callable<T>> work) throws Exception {
@@ -81,11 +104,10 @@ public final class ShardThreads {
     private <T> List<T> runOnThreads(List<? extends Callable<T>> work) throws Exception {
         DaemonThreadPool threads = DaemonThreadPool.of(name, count);
         Failures failures = new Failures();
-        StoreWatch watch = StoreWatch.current();
         List<Future<T>> started = new ArrayList<>();
         try {
             for (Callable<T> call : work) {
-                FutureTask<T> task = new FutureTask<>(() -> failures.callUnlessFailed(() -> watch.run(call::call)));
+                FutureTask<T> task = task(call, failures);
                 threads.execute(task);
                 started.add(task);
             }
@@ -93,9 +115,18 @@ public final class ShardThreads {
             failures.add(e); // No thread could be created. The existing threads still have to end.
         }
         threads.join(() -> failures.add(new InterruptedIOException("interrupted")));
+        return results(started, failures);
+    }
+
+    private static <T> FutureTask<T> task(Callable<T> call, Failures failures) {
+        StoreWatch watch = StoreWatch.current();
+        return new FutureTask<>(() -> failures.callUnlessFailed(() -> watch.run(call::call)));
+    }
+
+    private static <T> List<T> results(List<? extends Future<T>> ended, Failures failures) throws Exception {
         failures.throwFirst();
         List<T> results = new ArrayList<>();
-        for (Future<T> call : started) {
+        for (Future<T> call : ended) {
             results.add(result(call));
         }
         return results;

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +31,7 @@ public final class StoreWatch {
     private final LongSupplier nanoTime;
     private final TransferSlot slot;
     private final Runnable changed;
+    private final Optional<ShardThreads.Scheduler> scheduler;
     private final AtomicInteger openCalls = new AtomicInteger();
     private final AtomicInteger queuedThreads = new AtomicInteger();
     private final AtomicBoolean failing = new AtomicBoolean();
@@ -55,9 +57,24 @@ public final class StoreWatch {
      * @param changed called when a wait begins or ends, except when a silence becomes too long; must not throw
      */
     public StoreWatch(LongSupplier nanoTime, TransferSlot slot, Runnable changed) {
+        this(nanoTime, slot, changed, Optional.empty());
+    }
+
+    private StoreWatch(
+            LongSupplier nanoTime, TransferSlot slot, Runnable changed, Optional<ShardThreads.Scheduler> scheduler) {
         this.nanoTime = nanoTime;
         this.slot = slot;
         this.changed = changed;
+        this.scheduler = scheduler;
+    }
+
+    /** Returns a watch for simulated work, whose {@link ShardThreads} start no thread themselves. */
+    public static StoreWatch scheduledBy(ShardThreads.Scheduler scheduler) {
+        return new StoreWatch(() -> 0, new TransferSlot(), () -> {}, Optional.of(scheduler));
+    }
+
+    Optional<ShardThreads.Scheduler> scheduler() {
+        return scheduler;
     }
 
     /** Returns the watch of the work that this thread does. */
@@ -70,13 +87,18 @@ public final class StoreWatch {
         return current;
     }
 
-    /** Runs work on this thread, which does no other watched work. The stores that it opens report to this watch. */
+    /** Runs work on this thread. The stores that it opens report to this watch. */
     public <T, E extends Exception> T run(Call<T, E> work) throws E {
+        StoreWatch outer = CURRENT.get();
         CURRENT.set(this);
         try {
             return work.run();
         } finally {
-            CURRENT.remove();
+            if (outer == null) {
+                CURRENT.remove();
+            } else {
+                CURRENT.set(outer);
+            }
         }
     }
 
