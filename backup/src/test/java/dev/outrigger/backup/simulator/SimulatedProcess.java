@@ -233,7 +233,7 @@ final class SimulatedProcess implements MemoryStore.Hook {
                 return branches.get().operate(() -> {
                     writesOnTheirWay -= writes;
                     if (writesOnTheirWay > 0) {
-                        faults.hasten(); // Random faults rarely meet this moment.
+                        faults.overtakesWrite();
                     }
                     isCutOff = wasAlive && dead;
                     return hook.run(operation, object, step);

@@ -495,6 +495,8 @@ final class Simulation {
             operations = planned == Fault.DELAYED_REPLY ? Math.max(1, operations) : operations;
             storeFaults.plan(
                     planned, choices.next(operations == 0 ? 2 * MAX_OPERATIONS : operations), choices.next(MAX_PAUSE));
+        } else if (orders.isPresent() && choices.oneIn(4)) {
+            storeFaults.planBesideWrite(choices.oneIn(2) ? Fault.KILLED_PROCESS : Fault.FAILED_OPERATION);
         }
         run(turn, operations);
         storeFaults.planNone();

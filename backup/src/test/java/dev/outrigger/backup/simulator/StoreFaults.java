@@ -20,6 +20,7 @@ final class StoreFaults {
     private boolean unreachable;
     private Optional<Fault> planned = Optional.empty();
     private Optional<Fault> atRecord = Optional.empty();
+    private Optional<Fault> besideWrite = Optional.empty();
     private int operationsBefore;
     private int delay;
 
@@ -44,12 +45,19 @@ final class StoreFaults {
         atRecord = Optional.of(fault);
     }
 
-    /** Lets the planned fault, if there is one, occur at the next operation. */
-    void hasten() {
-        operationsBefore = 0;
+    /** Plans a fault for the first operation of the next turn that overtakes a write of its own process. Random faults rarely meet one. */
+    void planBesideWrite(Fault fault) {
+        besideWrite = Optional.of(fault);
+    }
+
+    /** Called before an operation while a write of another branch is on its way. */
+    void overtakesWrite() {
+        besideWrite.ifPresent(fault -> plan(fault, 0, 0));
+        besideWrite = Optional.empty();
     }
 
     void planNone() {
+        besideWrite = Optional.empty();
         planned = Optional.empty();
     }
 
