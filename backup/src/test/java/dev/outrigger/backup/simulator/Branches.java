@@ -27,7 +27,7 @@ final class Branches implements ShardThreads.Scheduler {
     static final int MAX_AT_ONCE = 4;
 
     /** Frequent switches mix the requests. Rare ones let a branch fall far behind. */
-    private static final List<Integer> SWITCH_ONCE_IN = List.of(2, 4, 12);
+    private static final List<Integer> SWITCH_ONCE_IN = List.of(2, 6, 40);
 
     private static final int STUCK_SECONDS = 15;
 
@@ -42,6 +42,9 @@ final class Branches implements ShardThreads.Scheduler {
 
     private boolean isInOperation;
     private int failures;
+
+    /** A first request is often overtaken, so that rare switches still reverse whole branches. */
+    private boolean hasJustBegun;
 
     private volatile Thread running;
 
@@ -68,6 +71,7 @@ final class Branches implements ShardThreads.Scheduler {
         }
         Fork fork = new Fork(calls);
         ready.addAll(Collections.nCopies(Math.min(MAX_AT_ONCE, calls.size()) - 1, fork));
+        hasJustBegun = true;
         fork.work();
         fork.join();
         ready = outer;
@@ -102,7 +106,9 @@ final class Branches implements ShardThreads.Scheduler {
     }
 
     private boolean mayGiveWay() {
-        if (ready.isEmpty() || random.nextInt(switchOnceIn) > 0 || HeldLocks.inThisBranch()) {
+        int onceIn = hasJustBegun ? 2 : switchOnceIn;
+        hasJustBegun = false;
+        if (ready.isEmpty() || random.nextInt(onceIn) > 0 || HeldLocks.inThisBranch()) {
             return false;
         }
         Runnable next = takeNext();
