@@ -24,8 +24,8 @@ final class SkipChecks {
     private final ChangeChecks changes;
     private final Coverage coverage;
 
-    /** The shard that each process is writing. */
-    private final Map<SimulatedProcess, ShardReading> running = new HashMap<>();
+    /** The shard that each branch of a process is writing. */
+    private final Map<Branch, ShardReading> running = new HashMap<>();
 
     /** How each archive and list was written. */
     private final Map<ObjectName, ShardReading> written = new HashMap<>();
@@ -45,6 +45,14 @@ final class SkipChecks {
 
     private record Known(Boot boot, ShardReading.Key file) {}
 
+    /** One thread reads a shard, and commits its archive or list. */
+    private record Branch(SimulatedProcess process, Thread thread) {
+
+        static Branch current(SimulatedProcess process) {
+            return new Branch(process, Thread.currentThread());
+        }
+    }
+
     SkipChecks(ChangeChecks changes, Coverage coverage) {
         this.changes = changes;
         this.coverage = coverage;
@@ -54,7 +62,7 @@ final class SkipChecks {
     @SuppressWarnings("ReferenceEquality") // Another snapshot of the same shard is another reading.
     void opened(SimulatedProcess process, Boot boot, ShardState shard, String path) {
         ShardReading reading = running.compute(
-                process, (any, last) -> last != null && last.shard == shard ? last : new ShardReading(boot, shard));
+                Branch.current(process), (any, last) -> last != null && last.shard == shard ? last : new ShardReading(boot, shard));
         reading.add(path);
         begun.putIfAbsent(reading, ++openings);
         DiskFile file = shard.files().get(path);
@@ -76,7 +84,7 @@ final class SkipChecks {
                 if (!StoreFaults.creates(operation) || !name.startsWith("shard-")) {
                     return hook.run(operation, name, step);
                 }
-                ShardReading reading = running.get(process);
+                ShardReading reading = running.get(Branch.current(process));
                 return hook.run(operation, name, () -> {
                     T created = step.run();
                     written.put(new ObjectName(name), reading);
