@@ -1,11 +1,25 @@
-# The parts "files" and "files-bucket" of "backup.sh --incremental", which reads this file: later backups of immutable files beside restic.
-# README.md describes the method.
+# The parts "files" and "files-bucket" of "backup.sh --incremental", which reads this file: later backups of immutable files beside restic,
+# and in the bucket also of 1,024 small shards and of 256 directories. README.md describes the method.
 #
 #   PARTS="files files-bucket" MEBIBYTES=1024 TURNS=9 DELAY_MS=20 examples/benchmarks/backup.sh --incremental
+#   PARTS=files-bucket CASES="files shards directories" EARLIER=../0.5.0 EARLIER_TURNS=3 examples/benchmarks/backup.sh --incremental
 #
-# Needs free space for 3.5 times the data. Prints its figures before it restores and compares the last backup.
+# EARLIER is a built checkout of an earlier release. Each case then runs with its library too.
+# Needs free space for 3.5 times the data. Prints its figures before it restores and compares the last backup, unless RESTORE=no.
 #
 # shellcheck shell=bash disable=SC2154,SC2034 # backup.sh sets and reads the variables
+
+earlier_jar=${EARLIER:+$EARLIER/examples/benchmarks/target/benchmarks.jar}
+cases=${CASES:-files shards directories}
+
+require_cases() {
+    local name
+    for name in $cases; do
+        [[ $name =~ ^(files|shards|directories)$ ]] || fail "CASES: $name (expected: files, shards or directories)"
+    done
+    [[ -z $earlier_jar || -f $earlier_jar ]] || fail "EARLIER: $EARLIER (expected: a checkout after 'mvn -DskipTests package')"
+    ((${EARLIER_TURNS:-1} >= 1 && ${EARLIER_TURNS:-1} < 100)) || fail "EARLIER_TURNS: $EARLIER_TURNS (expected: 1 to 99)"
+}
 
 # Runs a command that prints two times. Prints $1, these times, the bytes that the process $2 has read, and the requests to the bucket.
 count_reading() {
@@ -22,16 +36,16 @@ count_reading() {
 # restic goes first, while the new files age.
 files_turn() {
     local backup_id=turn-$2 more_fields=',"rule":"default"'
-    count_reading "restic-$1" "$BASHPID" timed_command restic_pack
+    if [[ $1 != earlier-* ]]; then count_reading "restic-$1" "$BASHPID" timed_command restic_pack; fi
     await_age
     count_reading "$1" "$node" backup_and_sweep
 }
 
 judge_files() {
-    awk -v bytes="$load_bytes" -v has_goal="$1" -v verdict="$work/verdict" "$statistics"'
+    awk -v bytes="$load_bytes" -v bucket="$location" -v workload="$workload" -v verdict="$work/verdict" "$statistics"'
         function row(title, what) {
             printf "  %-22s %8.0f %8.0f %8.2f %10.2f %10.2f %9s\n", title, median(what, TIME), median(what, CPU), 100 * median(what, READ) / bytes,
-                100 * mean(what, READ) / bytes, 100 * most(what, READ) / bytes, (has_goal ? "" : median(what, REQUESTS))
+                100 * mean(what, READ) / bytes, 100 * most(what, READ) / bytes, (bucket ? median(what, REQUESTS) : "")
         }
         BEGIN { TIME = 2; CPU = 3; READ = 4; REQUESTS = 5 }
         { count[$1]++; for (i = 2; i <= NF; i++) cell[$1, count[$1], i] = $i + 0 }
@@ -40,40 +54,104 @@ judge_files() {
                 printf "    turn %d: %d ms, read %.2f %%; restic %d ms, read %.2f %%\n", t, cell["later", t, TIME],
                     100 * cell["later", t, READ] / bytes, cell["restic-later", t, TIME], 100 * cell["restic-later", t, READ] / bytes
             }
-            printf "  %-22s %8s %8s %8s %10s %10s %9s\n", "medians", "ms", "CPU ms", "% read", "(the mean)", "(the most)", (has_goal ? "" : "requests")
+            printf "  %-22s %8s %8s %8s %10s %10s %9s\n", "medians", "ms", "CPU ms", "% read", "(the mean)", "(the most)", (bucket ? "requests" : "")
             row("first backup", "first")
             row("restic, first backup", "restic-first")
             row("later backup", "later")
             row("restic, later backup", "restic-later")
-            ratio("bytes read by a later backup : the data", median("later", READ) / bytes, has_goal ? 0.06 : 0)
-            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), has_goal)
+            if (count["earlier-later"]) row("earlier release, later", "earlier-later")
+            ratio("bytes read by a later backup : the data", median("later", READ) / bytes, bucket ? 0 : 0.06)
+            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), workload == "files")
+            if (count["earlier-later"]) {
+                ratio("time, later : earlier release", median("later", TIME) / median("earlier-later", TIME), workload == "files" ? 0 : 0.25)
+            }
+            if (bucket) print "  the first backups ran without the delay"
             print missed + 0 >verdict
         }' "$work/turns"
     if [[ $mode != --smoke && $(<"$work/verdict") == 1 ]]; then code=1; fi
 }
 
-# Measures $1 bytes in a directory, or in the bucket if that is the location. One process makes all backups, since it remembers the files.
-measure_files() {
-    local turn workload=files turns=${TURNS:-9} restic='' began=$SECONDS restic_cache=(--cache-dir "$work/restic-cache")
-    describe_load 4 $(($1 / 4)) 4
-    remove_workload
-    require_space $((load_bytes * 7 / 2))
-    echo "incremental${keys[0]:+, encrypted}, files in a $([[ -n $location ]] && echo bucket || echo directory):" \
-        "$((load_bytes / mib)) MiB, of which 1 % changes in each of $turns turns"
-    start_workload
-    if [[ -z $location ]]; then in_restic init; fi
-    {
-        files_turn first 0
-        for ((turn = 1; turn <= turns; turn++)); do
-            change "$turn"
-            files_turn later "$turn"
-        done
-    } >"$work/turns"
-    judge_files "$([[ -n $location ]] && echo 0 || echo 1)"
-    echo "  this took $((SECONDS - began)) s"
-    node_restore restore "turn-$turns" >/dev/null
-    end_node TERM # A profiler writes its file when the JVM exits.
-    echo "  the last backup restores the same files ($((SECONDS - began)) s in all)"
+# Runs a command whose time is not compared, so that its thousands of requests need not wait.
+without_delay() {
+    if [[ -n $location ]]; then set_delay 0; fi
+    "$@"
+    if [[ -n $location ]]; then set_delay "$delay_ms"; fi
 }
 
-measure_files_bucket() { with_bucket measure_files "$1"; }
+# Makes a first backup and $2 later ones, whose lines begin with $1. One process makes them all, since it remembers the files.
+files_series() {
+    local turn
+    if [[ -n $location ]]; then remove_prefix node; fi
+    start_workload
+    if [[ -z $location ]]; then in_restic init; fi
+    without_delay files_turn "${1}first" 0
+    for ((turn = 1; turn <= $2; turn++)); do
+        change "$turn"
+        files_turn "${1}later" "$turn"
+    done
+}
+
+# The node is that of this checkout. The manifest of the earlier jar names the library.
+earlier_series() {
+    local class_path=examples/benchmarks/target/classes:$earlier_jar
+    files_series earlier- "${EARLIER_TURNS:-$turns}"
+    end_node
+}
+
+# DirectoryTables restores in place, so the tables make way.
+restore_directories() {
+    local backup_id=$1
+    mkdir "$work/restored"
+    mv "$work"/data/* "$work/restored"
+    order_restore
+    diff -r --exclude='*.outrigger*' "$work/data" "$work/restored" >&2 || fail "backup $1: other files"
+}
+
+restore_last() {
+    if [[ $workload == directories ]]; then restore_directories "turn-$turns"; else node_restore restore "turn-$turns" >/dev/null; fi
+}
+
+# Measures the workload $1 with $2 shards of $3 bytes and by default $4 turns, in a directory, or in the bucket if that is the location.
+measure_case() {
+    local workload=$1 turns=${TURNS:-$4} restic='' began=$SECONDS restic_cache=(--cache-dir "$work/restic-cache")
+    # A snapshot with hard links changes the ctime.
+    if [[ $1 == directories ]]; then local restic_backup_options=(--ignore-ctime --exclude '*.outrigger*'); fi
+    describe_load "$2" "$3" "$2"
+    remove_workload
+    require_space $((load_bytes * 7 / 2))
+    echo "incremental${keys[0]:+, encrypted}, $1 in a $([[ -n $location ]] && echo bucket || echo directory):" \
+        "$((load_bytes / mib)) MiB in $2 directories, of which 1 % changes in each of $turns turns"
+    {
+        if [[ -n $earlier_jar ]]; then earlier_series; fi
+        files_series '' "$turns"
+    } >"$work/turns"
+    judge_files
+    echo "  this took $((SECONDS - began)) s"
+    if [[ ${RESTORE:-yes} != no ]]; then
+        without_delay restore_last
+        echo "  the last backup restores the same files ($((SECONDS - began)) s in all)"
+    fi
+    end_node TERM # A profiler writes its file when the JVM exits.
+}
+
+measure_files() { measure_case files 4 $(($1 / 4)) 9; }
+
+measure_cases() {
+    local name used='' directories=256
+    if [[ $mode == --smoke ]]; then directories=2; fi
+    for name in $cases; do
+        # restic would load the index of the earlier cases.
+        if [[ -n $used && $mode != --smoke ]]; then
+            remove_prefix restic
+            in_restic init
+        fi
+        used=yes
+        case $name in
+            files) measure_files "$1" ;;
+            shards) measure_case shards $((4 * directories)) 65536 3 ;;
+            directories) measure_case directories "$directories" 65536 3 ;;
+        esac
+    done
+}
+
+measure_files_bucket() { with_bucket measure_cases "$1"; }

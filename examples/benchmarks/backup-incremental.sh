@@ -69,7 +69,7 @@ start_workload() {
         ln -s "$work/kv/rocksdb" "$work/data"
     else
         change 0
-        start_node changing
+        if [[ $workload == directories ]]; then start_node directories; else start_node changing; fi
     fi
     if [[ -n $restic ]]; then in_restic init; fi
 }
@@ -272,6 +272,7 @@ incremental() {
         if [[ $part == *bucket ]]; then require_bucket; fi
         if [[ $part == files ]]; then command -v restic >/dev/null || fail "restic: missing (expected: in the PATH, or PARTS without files)"; fi
     done
+    require_cases
     (($1 >= 16 * mib)) || fail "MEBIBYTES: $(($1 / mib)) (expected: >= 16)"
     ((${TURNS:-1} >= 1 && ${TURNS:-1} < 100)) || fail "TURNS: $TURNS (expected: 1 to 99)"
     ((${ROUNDS:-1} >= 1)) || fail "ROUNDS: $ROUNDS (expected: >= 1)"

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.BackupsBuilder;
+import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.metrics.MetricFamily;
@@ -18,7 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A node with a sidecar and one table, to measure backup and restore. Runs until it is killed. */
+/** A node with a sidecar and its tables, to measure backup and restore. Runs until it is killed. */
 public final class BackupNode {
 
     private static final int SERIES_LENGTH = 100;
@@ -27,7 +28,8 @@ public final class BackupNode {
 
     /**
      * The arguments are a port on loopback; {@code stored} for files in the directory {@code data}, {@code synthetic} for generated
-     * files, or {@code changing} for those of {@link ChangingFiles}, whose backups with the rule {@code default} are incremental; a
+     * files, {@code changing} for those of {@link ChangingFiles}, whose backups with the rule {@code default} are incremental, or
+     * {@code directories} for the same with a table for each directory; a
      * directory for {@code backups}, {@code restored} and {@code ops}; and the number of files, the bytes per file, and the number
      * of shards. To encrypt, a recipient and the file with its private key follow. The system properties {@code bucket.location} and
      * {@code bucket.endpoint} send the backups to a bucket.
@@ -37,22 +39,17 @@ public final class BackupNode {
         int port = Integer.parseInt(words.get(0));
         Path directory = Path.of(words.get(2)).toAbsolutePath();
         DataSet data = DataSet.of(words.subList(3, 6));
-        DataSetSnapshot snapshot =
-                new DataSetSnapshot(data.shards(), listing(words.get(1), data, directory.resolve("data")));
-        Path restored = Files.createDirectories(directory.resolve("restored"));
         String local = Files.createDirectories(directory.resolve("backups"))
                 .toRealPath()
                 .toUri()
                 .toString();
         String location = System.getProperty("bucket.location", local);
-        SingleTableStore tables = new SingleTableStore(snapshot, restored);
-        BackupsBuilder builder = Backups.builder("load", "load", "1.0", tables, tables, directory.resolve("ops"))
-                .root(location);
+        BackupsBuilder builder = builder(words.get(1), data, directory).root(location);
         String endpoint = System.getProperty("bucket.endpoint");
         if (endpoint != null) {
             builder.s3(S3Settings.builder().endpoint(URI.create(endpoint)).build());
         }
-        if (words.get(1).equals("changing")) {
+        if (List.of("changing", "directories").contains(words.get(1))) {
             builder.policy(BackupPolicy.at(location).keepLast(2 * SERIES_LENGTH).incremental(SERIES_LENGTH));
         }
         if (words.size() > 6) {
@@ -75,12 +72,27 @@ public final class BackupNode {
         }
     }
 
+    private static BackupsBuilder builder(String kind, DataSet data, Path directory) throws IOException {
+        Path root = directory.resolve("data");
+        Path state = directory.resolve("ops");
+        if (kind.equals("directories")) {
+            DirectoryTables tables =
+                    DirectoryTables.builder(root, table -> {}, table -> {}).open();
+            return Backups.builder("load", "load", "1.0", tables, tables, state);
+        }
+        SingleTableStore table = new SingleTableStore(
+                new DataSetSnapshot(data.shards(), listing(kind, data, root)),
+                Files.createDirectories(directory.resolve("restored")));
+        return Backups.builder("load", "load", "1.0", table, table, state);
+    }
+
     private static DataSetSnapshot.Listing listing(String kind, DataSet data, Path root) {
         return switch (kind) {
             case "stored" -> shard -> data.storedFiles(shard, root);
             case "synthetic" -> data::syntheticFiles;
             case "changing" -> shard -> ChangingFiles.shardFiles(root, shard);
-            default -> throw new IllegalArgumentException(kind + " (expected: stored, synthetic or changing)");
+            default ->
+                throw new IllegalArgumentException(kind + " (expected: stored, synthetic, changing or directories)");
         };
     }
 

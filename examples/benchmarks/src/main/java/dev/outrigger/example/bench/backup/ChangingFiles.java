@@ -24,6 +24,7 @@ public final class ChangingFiles {
     private static final int PAGE_BYTES = 4 << 10;
     private static final int SEGMENTS = 16;
     private static final int HOT_PERCENT = 5;
+    private static final int SMALL_FILES = 4;
 
     private final Path root;
     private final long bytes;
@@ -40,8 +41,8 @@ public final class ChangingFiles {
     }
 
     /**
-     * The arguments are {@code log}, {@code files} or {@code pages}; a directory; the bytes of all files; the number of shards; and the turn.
-     * Turn 0 writes everything.
+     * The arguments are {@code log}, {@code files}, {@code pages}, {@code shards} or {@code directories}; a directory; the bytes of all files;
+     * the number of shards; and the turn. Turn 0 writes everything.
      */
     public static void main(String[] arguments) throws IOException {
         ChangingFiles files = new ChangingFiles(
@@ -53,7 +54,10 @@ public final class ChangingFiles {
             case "log" -> files.appendToLogs();
             case "files" -> files.replaceFiles();
             case "pages" -> files.writePages();
-            default -> throw new IllegalArgumentException(arguments[0] + " (expected: log, files or pages)");
+            case "shards", "directories" -> files.addSmallFiles();
+            default ->
+                throw new IllegalArgumentException(
+                        arguments[0] + " (expected: log, files, pages, shards or directories)");
         }
     }
 
@@ -119,6 +123,17 @@ public final class ChangingFiles {
             for (long page : changed) {
                 file.seek(page * PAGE_BYTES);
                 file.write(content.readNBytes(PAGE_BYTES));
+            }
+        }
+    }
+
+    /** Writes a few files for each shard. After turn 0, adds one to each of 1 % of the shards. */
+    private void addSmallFiles() throws IOException {
+        long changed = turn == 0 ? shards : Math.max(1, Math.round(shards / 100.0));
+        for (int shard : random.ints(0, shards).distinct().limit(changed).toArray()) {
+            for (int number = 0; number < (turn == 0 ? SMALL_FILES : 1); number++) {
+                String name = String.format(Locale.ROOT, "%03d-%d.dat", turn, number);
+                append(directory(shard).resolve(name), bytes / shards / SMALL_FILES);
             }
         }
     }
