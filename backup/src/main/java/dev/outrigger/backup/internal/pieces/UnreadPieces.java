@@ -11,7 +11,8 @@ import java.util.concurrent.FutureTask;
 
 /**
  * Takes the pieces of a file that is not read from the base. A piece that is gone could not be sent again without the file, so all are
- * confirmed before the first is used. The lines are read twice for that, and the memory does not depend on their number. Used by one thread.
+ * confirmed before the first is used. The lines after the first batch are read twice for that, so the memory does not depend on their
+ * number. Used by one thread.
  */
 final class UnreadPieces {
 
@@ -45,22 +46,26 @@ final class UnreadPieces {
      */
     boolean tryCopy(int firstLine, long rawBytes, int maxPieceBytes, Receiver receiver) throws IOException {
         long end = firstLine + (rawBytes + maxPieceBytes - 1) / maxPieceBytes;
-        if (end > base.size() || !confirmAll(firstLine, (int) end, rawBytes)) {
+        if (end > base.size()) {
+            return false;
+        }
+        List<Piece> first = batch(firstLine, (int) end);
+        if (!confirmAll(first, firstLine, (int) end, rawBytes)) {
             return false;
         }
         for (int line = firstLine; line < end; line += BATCH_LINES) {
-            for (Piece piece : batch(line, (int) end)) {
+            for (Piece piece : line == firstLine ? first : batch(line, (int) end)) {
                 receiver.add(piece);
             }
         }
         return true;
     }
 
-    private boolean confirmAll(int firstLine, int end, long rawBytes) throws IOException {
+    private boolean confirmAll(List<Piece> first, int firstLine, int end, long rawBytes) throws IOException {
         long found = 0;
         for (int line = firstLine; line < end; line += BATCH_LINES) {
             List<Piece> unlisted = new ArrayList<>();
-            for (Piece piece : batch(line, end)) {
+            for (Piece piece : line == firstLine ? first : batch(line, end)) {
                 found += piece.rawBytes();
                 if (!listed.confirm(piece)) {
                     unlisted.add(piece);
