@@ -249,7 +249,9 @@ final class SimulatedProcess implements MemoryStore.Hook {
             endTurn();
         }
         if (dead) {
-            if (isCutOff && StoreFaults.writes(operation) && branches.orElseThrow().outlivesProcess()) {
+            if (isCutOff
+                    && StoreFaults.writes(operation)
+                    && branches.orElseThrow().outlivesProcess()) {
                 faults.addLateWrite(step);
             }
             throw new Death();

@@ -355,8 +355,12 @@ final class Simulation {
             Optional<SimulatedJob> job,
             Deleter deleter,
             SimulatedProcess.Work work) {
-        SimulatedProcess process =
-                new SimulatedProcess(node, ++started + " on " + node + ": " + name, storeFaults, work, orders.map(seeds -> new Branches(seeds.nextLong(), threads, coverage)));
+        SimulatedProcess process = new SimulatedProcess(
+                node,
+                ++started + " on " + node + ": " + name,
+                storeFaults,
+                work,
+                orders.map(seeds -> new Branches(seeds.nextLong(), threads, coverage)));
         store.setHook(process.interleaving(overtaking.watching(
                 checks.watching(deleter.watching(process, this, checks), process, own), process, deleter)));
         running.add(new Running(process, job, deleter));

@@ -94,7 +94,9 @@ class SimulatorTest {
     /** Returns a short history with the same kind of violation. */
     private static String reduce(List<List<Integer>> steps, boolean reorders, Violation violation) throws IOException {
         Simulation shortest = new Simulation(
-                Choices.repeat(HistoryReduction.reduce(steps, shorter -> fails(shorter, reorders, violation))), THREADS, reorders);
+                Choices.repeat(HistoryReduction.reduce(steps, shorter -> fails(shorter, reorders, violation))),
+                THREADS,
+                reorders);
         try {
             shortest.run();
             return "";

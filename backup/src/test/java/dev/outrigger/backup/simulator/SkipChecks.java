@@ -62,7 +62,8 @@ final class SkipChecks {
     @SuppressWarnings("ReferenceEquality") // Another snapshot of the same shard is another reading.
     void opened(SimulatedProcess process, Boot boot, ShardState shard, String path) {
         ShardReading reading = running.compute(
-                Branch.current(process), (any, last) -> last != null && last.shard == shard ? last : new ShardReading(boot, shard));
+                Branch.current(process),
+                (any, last) -> last != null && last.shard == shard ? last : new ShardReading(boot, shard));
         reading.add(path);
         begun.putIfAbsent(reading, ++openings);
         DiskFile file = shard.files().get(path);
