@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.context.Answer;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
@@ -16,6 +15,7 @@ import dev.outrigger.backup.internal.manifest.Stamp;
 import dev.outrigger.backup.internal.manifest.TableStatus;
 import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;

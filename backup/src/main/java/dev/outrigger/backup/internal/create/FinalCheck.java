@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.create;
 
-import dev.outrigger.backup.internal.context.Answer;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.internal.manifest.TableStatus;
@@ -8,6 +7,7 @@ import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.pieces.CommitCheck;
 import dev.outrigger.backup.internal.pieces.Piece;
 import dev.outrigger.backup.internal.pieces.PieceListing;
+import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.series.Series;
 import dev.outrigger.backup.internal.verify.ResultWriter;

@@ -102,7 +102,7 @@ final class ResumedTableVerifier {
     private Optional<StoredObject> findIntact(BackupFile file) throws IOException {
         Optional<StoredObject> stored;
         try {
-            stored = attempt.repository().statReadable(List.of(file), 1).get(0);
+            stored = attempt.repository().statReadable(List.of(file)).get(0);
         } catch (ArchivedObjectsException e) { // The storage class of archives may be one that cannot be read.
             return Optional.empty();
         }

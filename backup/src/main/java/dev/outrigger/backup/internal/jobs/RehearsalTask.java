@@ -203,7 +203,7 @@ public final class RehearsalTask extends MaintenanceTask {
     private void requireNotArchived(List<ManifestTable> tables, BackupRepository repository) throws IOException {
         try {
             repository.statReadable(
-                    tables.stream().flatMap(ManifestTable::files).toList(), context.parallelShards());
+                    tables.stream().flatMap(ManifestTable::files).toList());
         } catch (FailedReadException e) {
             control.log(e.reason()); // The rehearsal of its table tries again, and records it.
         }

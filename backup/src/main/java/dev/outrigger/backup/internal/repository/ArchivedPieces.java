@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.Interrupts;
-import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.SeriesId;

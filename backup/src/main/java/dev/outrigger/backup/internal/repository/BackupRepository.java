@@ -2,10 +2,8 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
-import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.encryption.Encryption;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Manifest;
@@ -32,10 +30,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
 /**
@@ -43,9 +39,6 @@ import java.util.function.UnaryOperator;
  * use by many threads.
  */
 public final class BackupRepository implements AutoCloseable {
-
-    /** An object store needs some 20 ms for each request, and there can be 10,000 shards. */
-    private static final int MAX_LOOKUPS = 16;
 
     private final Location location;
     private final ObjectStore store;
@@ -271,14 +264,11 @@ public final class BackupRepository implements AutoCloseable {
     /**
      * Returns length and version of many files that are about to be read. The results have the order of the list.
      *
-     * @param parallelShards how many shards the node processes at once; up to 1, the calling thread sends one request after the other
      * @throws ArchivedObjectsException if some are archived; names them all
      */
-    public List<Optional<StoredObject>> statReadable(List<BackupFile> files, int parallelShards) throws IOException {
-        List<Optional<ObjectStatus>> found = lookUp(
-                files.stream().map(BackupFile::name).toList(),
-                name -> StoredFile.of(store, name).status(),
-                parallelShards);
+    public List<Optional<StoredObject>> statReadable(List<BackupFile> files) throws IOException {
+        List<Optional<ObjectStatus>> found =
+                requests().map(files, file -> StoredFile.of(store, file.name()).status());
         List<ObjectName> archived = found.stream()
                 .flatMap(Optional::stream)
                 .filter(ObjectStatus::archived)
@@ -312,22 +302,6 @@ public final class BackupRepository implements AutoCloseable {
         return store.protection(new BackupNames(backup.id()).manifest())
                 .flatMap(Protection::lockedUntil)
                 .map(own -> own.isBefore(files.get()) ? own : files.get());
-    }
-
-    @FunctionalInterface
-    private interface Lookup<T> {
-        T of(ObjectName name) throws IOException;
-    }
-
-    private static <T> List<T> lookUp(List<ObjectName> names, Lookup<T> lookup, int parallelShards) throws IOException {
-        List<Callable<T>> requests = new ArrayList<>();
-        names.forEach(name -> requests.add(() -> lookup.of(name)));
-        return requestThreads("lookup", parallelShards).runIo(requests);
-    }
-
-    /** Returns the threads for many small requests; none for a node that processes one shard at a time. */
-    public static ShardThreads requestThreads(String name, int parallelShards) {
-        return new ShardThreads(name, parallelShards <= 1 ? 0 : MAX_LOOKUPS);
     }
 
     /** Tells until when the store protects a file, if it exists and is locked. */

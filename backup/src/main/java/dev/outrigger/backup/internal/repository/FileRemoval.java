@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;

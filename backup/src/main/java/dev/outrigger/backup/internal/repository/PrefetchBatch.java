@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.Sha256;
 import dev.outrigger.backup.internal.pieces.Piece;

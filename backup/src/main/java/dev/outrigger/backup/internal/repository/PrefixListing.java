@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.store.NamePrefixes;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;

@@ -117,11 +117,12 @@ public final class Repositories implements BackupRepository.Opener {
         try {
             BackupRepository repository = new BackupRepository(
                     location,
-                                        WatchedStore.open(opener, location, name -> countWrite(location, name)),
+                    WatchedStore.open(opener, location, name -> countWrite(location, name)),
                     signer,
                     encryption,
                     unwrittenMarks,
-writtenChanges, tombstones);
+                    writtenChanges,
+                    tombstones);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {

@@ -319,7 +319,7 @@ public final class RestorePlanner {
     private void requireFiles(RestoreRequest request, List<BackupFile> files)
             throws IOException, RejectedRequestException {
 
-        List<Optional<StoredObject>> stored = repository.statReadable(files, context.parallelShards());
+        List<Optional<StoredObject>> stored = repository.statReadable(files);
         for (int i = 0; i < files.size(); i++) {
             Optional<String> damage = files.get(i).findDamage(stored.get(i));
             if (damage.isPresent()) {
@@ -336,9 +336,7 @@ public final class RestorePlanner {
                 .requests()
                 .atMost(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LISTING)
                 .all(
-                        () -> new Series(repository, series)
-                                .findMissing(shards, context.parallelShards())
-                                .ifPresent(damage::add),
+                        () -> new Series(repository, series).findMissing(shards).ifPresent(damage::add),
                         () -> archived.list(series));
         if (!damage.isEmpty()) {
             throw damaged(request, damage.get(0).shard().file(), damage.get(0).reason());

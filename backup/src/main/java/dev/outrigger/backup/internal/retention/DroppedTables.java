@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.DroppedTableName;
@@ -18,7 +17,6 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /**
@@ -72,30 +69,25 @@ public final class DroppedTables {
     }
 
     /** Reads some declarations of a writer. */
-    static DroppedTables read(
-            BackupContext context, BackupRepository repository, WriterName writer, Predicate<DroppedTableName> wanted)
+    static DroppedTables read(BackupRepository repository, WriterName writer, Predicate<DroppedTableName> wanted)
             throws IOException {
-        return read(Math.min(PARALLEL_READS, context.parallelShards()), repository, writer, wanted);
+        List<Optional<Declaration>> found = repository
+                .requests()
+                .atMost(PARALLEL_READS)
+                .map(
+                        list(repository, writer).stream().filter(wanted).toList(),
+                        name -> repository
+                                .records()
+                                .read(name, MAX_BYTES)
+                                .flatMap(text -> Declaration.decode(name, text)));
+        return new DroppedTables(
+                repository, found.stream().flatMap(Optional::stream).toList());
     }
 
     /** Returns the tables of each backup of a writer that were dropped on purpose, for a reader that is no node. */
     public static Map<BackupId, Set<TableName>> declared(BackupRepository repository, WriterName writer)
             throws IOException {
-        return read(PARALLEL_READS, repository, writer, any -> true).copies;
-    }
-
-    private static DroppedTables read(
-            int threads, BackupRepository repository, WriterName writer, Predicate<DroppedTableName> wanted)
-            throws IOException {
-        List<Callable<Optional<Declaration>>> work = new ArrayList<>();
-        for (DroppedTableName name :
-                list(repository, writer).stream().filter(wanted).toList()) {
-            work.add(() -> repository.records().read(name, MAX_BYTES).flatMap(text -> Declaration.decode(name, text)));
-        }
-        return new DroppedTables(
-                repository,
-                new ShardThreads("list", threads)
-                        .runIo(work).stream().flatMap(Optional::stream).toList());
+        return read(repository, writer, any -> true).copies;
     }
 
     /**

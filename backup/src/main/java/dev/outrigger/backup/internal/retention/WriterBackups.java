@@ -135,7 +135,7 @@ public final class WriterBackups {
     public List<WriterBackup> readFor(Optional<RetentionRule> rule) throws IOException, BadManifestException {
         boolean hasCalendar = rule.flatMap(RetentionRule::calendar).isPresent();
         // Before the index, which then has every backup that a declaration names, while it exists.
-        dropped = Optional.of(DroppedTables.read(context, repository, writer, any -> true));
+        dropped = Optional.of(DroppedTables.read(repository, writer, any -> true));
         List<IndexEntry> entries = index.entries(writer);
         Set<BackupId> ids = entries.stream().map(IndexEntry::id).collect(Collectors.toSet());
         // The holds after the index, since a hold is written before the first entry above it.
@@ -259,7 +259,7 @@ public final class WriterBackups {
                 .distinct()
                 .map(TableName::encoded)
                 .collect(Collectors.toSet());
-        dropped = Optional.of(DroppedTables.read(context, repository, writer, name -> tables.contains(name.table())));
+        dropped = Optional.of(DroppedTables.read(repository, writer, name -> tables.contains(name.table())));
         results = knownResults;
         if (rule.isPresent()) {
             readHolds(rule.get().calendar().isPresent());

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.series;
 
-import dev.outrigger.backup.internal.context.Answer;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.names.BackupId;
@@ -8,6 +7,7 @@ import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.pieces.PieceListing;
+import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.series;
 
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
@@ -26,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
 /** One series at a location. Safe for use by many threads. */
 public final class Series {
@@ -135,17 +135,21 @@ public final class Series {
     /**
      * Finds a shard whose list is damaged, or names a piece that is missing or has another length. Reads the lists and one listing, since a
      * request for each piece would take minutes. Of more than half a million pieces, only a part is checked.
-     *
-     * @param parallelShards as for {@link BackupRepository#stat(List, int)}
      */
-    public Optional<Damage> findMissing(List<ManifestShard> shards, int parallelShards) throws IOException {
+    public Optional<Damage> findMissing(List<ManifestShard> shards) throws IOException {
         PieceStore.Check check = checkByListing();
-        List<Callable<Optional<Damage>>> work = new ArrayList<>();
-        shards.forEach(shard ->
-                work.add(() -> pieces.findDamage(shard, check).map(reason -> new Damage(shard, reason))));
-        return BackupRepository.requestThreads("lookup", parallelShards).runIo(work).stream()
+        return repository.requests().map(shards, shard -> findDamage(shard, check)).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    private Optional<Damage> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
+        try {
+            return pieces.findDamage(shard, check).map(reason -> new Damage(shard, reason));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Interrupts.toIoException(e);
+        }
     }
 
     /** Lists the pieces, and returns a check for those that are missing or have another length. */

@@ -1,9 +1,7 @@
 package dev.outrigger.backup.internal.series;
 
-import dev.outrigger.backup.internal.context.Answer;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.ParallelRequests;
 import dev.outrigger.backup.internal.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.LockRecord;
@@ -16,7 +14,9 @@ import dev.outrigger.backup.internal.names.RuleName;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.store.Expiry;
 import dev.outrigger.backup.store.ObjectStore;

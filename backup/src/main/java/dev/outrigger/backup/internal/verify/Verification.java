@@ -191,7 +191,7 @@ public final class Verification {
     private Map<ObjectName, Optional<StoredObject>> lookUp(List<BackupPart> parts) throws IOException {
         List<BackupFile> all = parts.stream().map(BackupPart::file).toList();
         try {
-            List<Optional<StoredObject>> stored = repository.statReadable(all, parallelShards);
+            List<Optional<StoredObject>> stored = repository.statReadable(all);
             Map<ObjectName, Optional<StoredObject>> byName = new HashMap<>();
             IntStream.range(0, all.size()).forEach(i -> byName.put(all.get(i).name(), stored.get(i)));
             return byName;
@@ -211,7 +211,7 @@ public final class Verification {
         try {
             Optional<StoredObject> found = stored.containsKey(part.file().name())
                     ? stored.get(part.file().name())
-                    : repository.statReadable(List.of(part.file()), 1).get(0);
+                    : repository.statReadable(List.of(part.file())).get(0);
             damage = findDamage(part, found, receiver, known)
                     .map(damaged -> damaged.withShardName(part.shard().flatMap(ManifestShard::name)));
         } catch (StoreException e) {

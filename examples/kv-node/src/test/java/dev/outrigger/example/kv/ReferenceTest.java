@@ -107,7 +107,7 @@ class ReferenceTest {
                 code,
                 name -> name.group(1).replaceAll("-$", "-N"));
         threads.addAll(find(
-                "(?:DaemonThreadPool\\.\\w+|new ShardThreads|requestThreads|new WorkerPool)\\(\\s*\"([a-z0-9-]+)\"",
+                "(?:DaemonThreadPool\\.\\w+|new ShardThreads|new WorkerPool)\\(\\s*\"([a-z0-9-]+)\"",
                 code,
                 pool -> "outrigger-" + pool.group(1) + "-N"));
 

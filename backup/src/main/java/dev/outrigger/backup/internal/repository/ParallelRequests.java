@@ -1,5 +1,6 @@
-package dev.outrigger.backup.internal.context;
+package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class ParallelRequests {
         void run() throws IOException;
     }
 
-    public static ParallelRequests of(ObjectStore store) {
+    static ParallelRequests of(ObjectStore store) {
         return new ParallelRequests(store.parallelRequests());
     }
 

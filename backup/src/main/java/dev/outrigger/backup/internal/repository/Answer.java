@@ -1,7 +1,8 @@
-package dev.outrigger.backup.internal.context;
+package dev.outrigger.backup.internal.repository;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.context.StoreWatch;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
