@@ -16,9 +16,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
- * Interleaves the calls that one process gives to {@link ShardThreads}. Only one of these branches runs at a time. Before and after each
+ * Interleaves the calls that one process gives to its scheduler. Only one of these branches runs at a time. Before and after each
  * operation on the store it may give way to another one, so a seed decides the order of requests and of replies. Only the branch that runs
  * reads and writes the fields.
  */
@@ -40,6 +41,8 @@ final class Branches implements ShardThreads.Scheduler {
     /** Each lets a branch begin or go on. */
     private List<Runnable> ready = new ArrayList<>();
 
+    private final List<Waiter> waiters = new ArrayList<>();
+
     private boolean isInOperation;
     private int failures;
 
@@ -47,6 +50,9 @@ final class Branches implements ShardThreads.Scheduler {
     private boolean hasJustBegun;
 
     private volatile Thread running;
+
+    /** A branch that joins the ready ones of its time when a condition holds. */
+    private record Waiter(BooleanSupplier condition, List<Runnable> ready, Semaphore turn) {}
 
     Branches(long seed, Executor threads, Coverage coverage) {
         this.random = new Random(seed);
@@ -66,18 +72,48 @@ final class Branches implements ShardThreads.Scheduler {
     @Override
     public void runAll(List<? extends FutureTask<?>> calls) {
         List<Runnable> outer = ready;
-        if (!outer.isEmpty() && HeldLocks.inThisBranch()) {
+        if (!(outer.isEmpty() && waiters.isEmpty()) && HeldLocks.inThisBranch()) {
             ready = new ArrayList<>();
         }
         Fork fork = new Fork(calls);
         ready.addAll(Collections.nCopies(Math.min(MAX_AT_ONCE, calls.size()) - 1, fork));
         hasJustBegun = true;
         fork.work();
-        fork.join();
+        runUntil(() -> fork.helpers == 0);
         ready = outer;
         if (fork.error != null) {
             throw fork.error;
         }
+    }
+
+    @Override
+    public void start(Runnable work) {
+        coverage.add(Event.SUBTASKS, 1);
+        hasJustBegun = true;
+        ready.add(() -> begin(work));
+    }
+
+    private void begin(Runnable work) {
+        threads.execute(() -> {
+            running = Thread.currentThread();
+            work.run();
+            takeNext().run();
+        });
+    }
+
+    @Override
+    public void runUntil(BooleanSupplier condition) {
+        if (!condition.getAsBoolean()) {
+            Semaphore turn = new Semaphore(0);
+            waiters.add(new Waiter(condition, ready, turn));
+            takeNext().run();
+            await(turn);
+        }
+    }
+
+    private void wake() {
+        waiters.removeIf(
+                waiter -> waiter.condition().getAsBoolean() && waiter.ready().add(waiter.turn()::release));
     }
 
     /** Runs an operation. The checks around it see no operation of another branch. */
@@ -106,6 +142,7 @@ final class Branches implements ShardThreads.Scheduler {
     }
 
     private boolean mayGiveWay() {
+        wake();
         int onceIn = hasJustBegun ? 2 : switchOnceIn;
         hasJustBegun = false;
         if (ready.isEmpty() || random.nextInt(onceIn) > 0 || HeldLocks.inThisBranch()) {
@@ -120,6 +157,7 @@ final class Branches implements ShardThreads.Scheduler {
     }
 
     private Runnable takeNext() {
+        wake();
         return ready.remove(random.nextInt(ready.size()));
     }
 
@@ -139,8 +177,7 @@ final class Branches implements ShardThreads.Scheduler {
     final class Fork implements Runnable {
 
         private final Deque<FutureTask<?>> calls;
-        private final Semaphore ended = new Semaphore(0);
-        private int workers = 1;
+        private int helpers;
 
         /** A death or a violation, which must not hide behind the earlier failure of another branch. */
         private Error error;
@@ -151,14 +188,10 @@ final class Branches implements ShardThreads.Scheduler {
 
         @Override
         public void run() {
-            workers++;
-            threads.execute(() -> {
-                running = Thread.currentThread();
+            helpers++;
+            begin(() -> {
                 work();
-                if (--workers == 0) {
-                    ready.add(ended::release);
-                }
-                takeNext().run();
+                helpers--;
             });
         }
 
@@ -177,13 +210,6 @@ final class Branches implements ShardThreads.Scheduler {
                         error = first;
                     }
                 }
-            }
-        }
-
-        void join() {
-            if (--workers > 0) {
-                takeNext().run();
-                await(ended);
             }
         }
     }

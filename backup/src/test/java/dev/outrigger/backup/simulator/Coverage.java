@@ -46,6 +46,8 @@ final class Coverage {
         RETRIES_IN_PLACE,
         /** Another branch of the same process has run while a request was on its way. */
         OVERTAKEN_REQUESTS,
+        /** A branch has begun beside its caller, as a table of a backup does. */
+        SUBTASKS,
         REQUESTS_AFTER_A_FAILED_BRANCH,
         LATE_WRITES_OF_KILLED_BRANCHES
     }

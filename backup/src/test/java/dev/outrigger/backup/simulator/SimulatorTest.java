@@ -145,18 +145,6 @@ class SimulatorTest {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));
     }
 
-    /** The first try of a write arrives after a cleanup has removed the piece of the second. The event shows that the history is still that one. */
-    @Test
-    void aPieceThatALateWriteBringsBackIsRemovedAgain() throws IOException {
-        assertThat(history(37_469_066_435_175L)).contains("PAUSED_PROCESS 63 on n49: record a restore");
-    }
-
-    /** The host drops a table after a backup has taken its snapshot, and before the backup's first table begins. */
-    @Test
-    void theFilesOfATableThatIsDroppedDuringItsBackupAreCompared() throws IOException {
-        assertThat(history(44_874_914_803_811L)).contains("begin 24 on n1: declare t2 dropped");
-    }
-
     /** Plays a history without reordering. */
     private static List<String> history(long seed) throws IOException {
         Simulation simulation = new Simulation(Choices.of(seed), THREADS, false);

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 
 /**
  * Processes several shards at once, on daemon threads that end with the call.
@@ -34,6 +35,14 @@ public final class ShardThreads {
 
         /** Returns when all calls have ended. */
         void runAll(List<? extends FutureTask<?>> calls);
+
+        /** Lets work that throws nothing run beside the caller. */
+        default void start(Runnable work) {
+            work.run();
+        }
+
+        /** Lets started work run until a condition holds. Called before a thread would block for that. */
+        default void runUntil(BooleanSupplier condition) {}
     }
 
     /**

@@ -73,7 +73,7 @@ public final class StoreWatch {
         return new StoreWatch(() -> 0, new TransferSlot(), () -> {}, Optional.of(scheduler));
     }
 
-    Optional<ShardThreads.Scheduler> scheduler() {
+    public Optional<ShardThreads.Scheduler> scheduler() {
         return scheduler;
     }
 

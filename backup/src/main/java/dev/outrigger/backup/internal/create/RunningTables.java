@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.ShardThreads;
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.create.BackupSnapshots.OpenTable;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
@@ -144,6 +145,9 @@ public final class RunningTables implements AutoCloseable {
             if (mayGoOn.getAsBoolean()) {
                 break;
             }
+            StoreWatch.current()
+                    .scheduler()
+                    .ifPresent(scheduler -> scheduler.runUntil(() -> changes.availablePermits() > 0));
             try {
                 changes.acquire();
             } catch (InterruptedException e) {

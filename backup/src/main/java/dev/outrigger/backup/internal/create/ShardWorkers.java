@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.pieces.PieceWorkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -37,12 +38,13 @@ public final class ShardWorkers implements AutoCloseable {
 
     /** Tells whether the job has threads that only wait for the store. */
     boolean overlaps() {
-        return context.parallelShards() > 0 && repository.requests().limit() > 1;
+        return (context.parallelShards() > 0 || StoreWatch.current().scheduler().isPresent())
+                && repository.requests().limit() > 1;
     }
 
     /** Runs work that compresses. The C library keeps the memory of a compressor for each thread that has had one, so only a few do. */
     <T> T compress(Callable<T> work) throws Exception {
-        if (!overlaps()) {
+        if (!overlaps() || context.parallelShards() == 0) {
             return work.call();
         }
         Subtask<T> task = new Subtask<>(work);

@@ -25,8 +25,10 @@ final class Subtask<T> {
     /** Hands the work to another thread. */
     void start(Executor threads) {
         StoreWatch watch = StoreWatch.current();
+        Executor executor =
+                watch.scheduler().<Executor>map(scheduler -> scheduler::start).orElse(threads);
         try {
-            threads.execute(() -> watch.run(() -> {
+            executor.execute(() -> watch.run(() -> {
                 task.run();
                 return true;
             }));
@@ -37,6 +39,7 @@ final class Subtask<T> {
 
     /** Waits for the end even if interrupted, since the caller releases what the work uses. */
     void await() {
+        StoreWatch.current().scheduler().ifPresent(scheduler -> scheduler.runUntil(task::isDone));
         boolean interrupted = false;
         while (!task.isDone()) {
             try {
