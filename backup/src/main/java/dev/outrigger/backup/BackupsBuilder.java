@@ -98,6 +98,9 @@ public final class BackupsBuilder {
     private boolean unconditionalAllowed;
     Throttle throttle = Throttle.NONE;
     OptionalLong bytesPerSecond = OptionalLong.empty();
+    /** A single core is no reason to send one request at a time, so only a setting lowers this. */
+    int maxParallelRequests = Integer.MAX_VALUE;
+
     int parallelShards =
             Math.min(MAX_DEFAULT_PARALLEL_SHARDS, Runtime.getRuntime().availableProcessors());
     Compression compression = Compression.DEFAULT.withWorkers(2);
@@ -418,7 +421,8 @@ public final class BackupsBuilder {
      * on its own thread. An incremental backup also has threads that send pieces: four for each parallel shard, or up
      * to 32 if that is more. A table with one shard uses all threads that compress and send.
      *
-     * <p>Default: the number of cores, but at most 4.
+     * <p>Default: the number of cores, but at most 4. If you set 1, tables do not overlap, and jobs look up and remove
+     * one file at a time.
      *
      * <p>Fewer shards leave more of the machine to the host. More shards than cores help if an object store responds
      * slowly. A job at an object store fails if there are fewer
@@ -433,6 +437,7 @@ public final class BackupsBuilder {
                     "parallel shards: " + count + " (expected: 1 to " + MAX_PARALLEL_SHARDS + ")");
         }
         parallelShards = count;
+        maxParallelRequests = count == 1 ? 1 : Integer.MAX_VALUE;
         return this;
     }
 

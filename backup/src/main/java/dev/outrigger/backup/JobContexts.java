@@ -74,7 +74,8 @@ final class JobContexts {
                 legacyDamage::store,
                 settings.nodeId,
                 settings.s3InUse().unconditionalAllowed(),
-                new StoreChecks(settings.nanoTime));
+                new StoreChecks(settings.nanoTime),
+                settings.maxParallelRequests);
         RestoreContext restore = new RestoreContext(
                 settings.product.name(),
                 settings.target,

@@ -40,6 +40,21 @@ class LaterBackupTest {
     private int position;
 
     @Test
+    void anOperatorWhoAllowsOneShardGetsOneRequestAtATime() throws Exception {
+        try (TestNode node = new TestNode(directory, builder -> builder.parallelShards(1)).start();
+                RequestRounds recorder = RequestRounds.at(node.store())) {
+            node.backUp("b1");
+
+            assertThat(recorder.rounds())
+                    .isNotEmpty()
+                    .allMatch(round -> round.stream()
+                                    .filter(request -> request.name().contains("b1"))
+                                    .count()
+                            <= 1);
+        }
+    }
+
+    @Test
     void theHundredthBackupOfASeriesCostsAsMuchAsTheSecond() throws Exception {
         try (TestNode node = new TestNode(
                         directory,

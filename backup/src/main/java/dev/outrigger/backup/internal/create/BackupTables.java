@@ -36,8 +36,7 @@ final class BackupTables {
     private final JobControl control;
     private final Map<TableName, ManifestTable> done = new HashMap<>();
 
-    // The failures that concern other tables too. No table begins until the running ones have ended, and these are
-    // handled.
+    // The failures that concern other tables too. They are handled when no table runs.
     private final Map<TableName, StaleSnapshotException> stale = new LinkedHashMap<>();
     private final List<Unfit> unfit = new ArrayList<>();
 

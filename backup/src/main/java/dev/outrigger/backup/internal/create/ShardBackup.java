@@ -22,6 +22,7 @@ import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;

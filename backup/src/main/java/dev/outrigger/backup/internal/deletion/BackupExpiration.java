@@ -115,9 +115,8 @@ public final class BackupExpiration {
             if (deletes) {
                 backups = writerBackups.readAfresh();
             }
-            // Again, so that a paused process applies no old record to newer backups. A calendar or an age that is new
-            // finds no
-            // dates, and keeps all.
+            // Again, so that a paused process applies no old record to newer backups.
+            // A calendar or an age that is new finds no dates, and keeps all.
             rule = reader.read();
         } catch (UnreadableKeepRecordException e) {
             reportSkipped(e);

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.names.PieceName;
 import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.pieces.PieceList;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
@@ -21,9 +22,6 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class ArchivedPieces {
 
     private static final int MAX_ASKED = 256;
-
-    /** A reader holds a list of up to 256 KiB, and all together get a sixteenth of the heap. */
-    private static final int HEAP_BYTES_PER_READER = 4 << 20;
 
     private final ObjectStore store;
     private final PieceStore pieces;
@@ -81,15 +79,13 @@ public final class ArchivedPieces {
             }
             return Optional.empty();
         };
-        ParallelRequests.of(store)
-                .atMost(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER)
-                .forEach(shards, (ManifestShard shard) -> {
-                    try {
-                        pieces.findDamage(shard, collector);
-                    } catch (InterruptedException e) {
-                        throw Interrupts.toIoException(e);
-                    }
-                });
+        ParallelRequests.of(store).atMost(PieceList.MAX_OPEN).forEach(shards, (ManifestShard shard) -> {
+            try {
+                pieces.findDamage(shard, collector);
+            } catch (InterruptedException e) {
+                throw Interrupts.toIoException(e);
+            }
+        });
     }
 
     /** Reservoir sampling: each piece has the same chance, and each dry run asks for other ones. */

@@ -319,9 +319,11 @@ public final class BackupRepository implements AutoCloseable {
         store.forEach(object -> visit(object, visitor));
     }
 
-    /** Lists the files of this library whose names begin with one of several prefixes. */
+    /** Lists the files of this library whose names begin with one of several prefixes, which have few files each. */
     public void forEach(List<String> prefixes, Visitor visitor) throws IOException {
-        store.forEach(prefixes, object -> visit(object, visitor));
+        for (StoredObject object : new PrefixListing(store).list(prefixes)) {
+            visit(object, visitor);
+        }
     }
 
     private static void visit(StoredObject object, Visitor visitor) throws IOException {

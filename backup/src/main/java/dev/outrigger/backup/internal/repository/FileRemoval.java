@@ -195,7 +195,7 @@ public final class FileRemoval {
                 .flatMap(Manifest::files)
                 .map(BackupFile::name)
                 .toList();
-        collect(named, ListedObjects.find(store, named));
+        collect(named, ListedObjects.findDataFiles(store, named));
         StoredLocks locks = new StoredLocks(store, signer);
         ParallelRequests requests = ParallelRequests.of(store);
         List<Boolean> locked = requests.map(tombstones, tombstone -> locks.isLocked(tombstone.id()));

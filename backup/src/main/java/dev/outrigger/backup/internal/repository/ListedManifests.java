@@ -75,7 +75,7 @@ public final class ListedManifests {
 
     /** Lists the manifests of some backups now. The result has an entry for any id. */
     public Function<BackupId, Entry> listById(Collection<BackupId> ids) throws IOException {
-        Map<ObjectName, StoredObject> found = ListedObjects.find(
+        Map<ObjectName, StoredObject> found = ListedObjects.findManifests(
                 store, ids.stream().map(ListedManifests::name).toList());
         return id -> new Entry(id, Optional.ofNullable(found.get(name(id))));
     }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.Collection;
@@ -26,13 +27,45 @@ final class ListedObjects {
 
     private ListedObjects() {}
 
+    /** Finds data files, which are evenly spread among those of other backups. So the first pages show whether more are worth it. */
+    static Map<ObjectName, StoredObject> findDataFiles(ObjectStore store, Collection<ObjectName> names)
+            throws IOException {
+        return find(store, names, 0, new TreeSet<>());
+    }
+
+    /** Finds manifests. The oldest come first and are far apart, while the newest are close together. */
+    static Map<ObjectName, StoredObject> findManifests(ObjectStore store, Collection<ObjectName> names)
+            throws IOException {
+        NavigableSet<String> rest = new TreeSet<>();
+        Map<ObjectName, StoredObject> found = find(store, names, names.size(), rest);
+        ParallelRequests.of(store)
+                .map(rest, name -> stat(store, new ObjectName(name)))
+                .forEach(answer -> answer.ifPresent(object -> found.put(object.name(), object)));
+        return found;
+    }
+
+    private static Optional<StoredObject> stat(ObjectStore store, ObjectName name) throws IOException {
+        try {
+            return store.stat(name);
+        } catch (StoreException e) {
+            if (!e.isPermanent() && !e.mayConcernOneObject()) {
+                throw e;
+            }
+            return Optional.empty(); // Its reader finds out what is wrong with it.
+        }
+    }
+
     /**
      * Lists only the pages on which the names are, and gives up if other files spread them over too many. So a file may exist although the
      * result lacks it.
+     *
+     * @param expected how many names the pages may be trusted to find
+     * @param wanted receives the names that no page has reached
      */
-    static Map<ObjectName, StoredObject> find(ObjectStore store, Collection<ObjectName> names) throws IOException {
+    private static Map<ObjectName, StoredObject> find(
+            ObjectStore store, Collection<ObjectName> names, int expected, NavigableSet<String> wanted)
+            throws IOException {
         Map<ObjectName, StoredObject> found = new HashMap<>();
-        NavigableSet<String> wanted = new TreeSet<>();
         Function<ObjectName, Optional<StoredObject>> quick = store.quickLookup();
         for (ObjectName name : names) {
             quick.apply(name).ifPresentOrElse(object -> found.put(name, object), () -> wanted.add(name.value()));
@@ -40,7 +73,9 @@ final class ListedObjects {
         if (!found.isEmpty()) { // This is a directory, which each page would read as a whole.
             return found;
         }
-        for (int pages = 0; !wanted.isEmpty() && pages < FREE_PAGES + names.size() / MIN_NAMES_PER_PAGE; pages++) {
+        for (int pages = 0;
+                !wanted.isEmpty() && pages < FREE_PAGES + Math.max(expected, found.size()) / MIN_NAMES_PER_PAGE;
+                pages++) {
             String first = wanted.first();
             List<StoredObject> page =
                     store.list(commonPrefix(first, wanted.last()), first.substring(0, first.length() - 1), PAGE);

@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.manifest.BackupFile;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.names.DataFileName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -13,6 +12,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,7 @@ public final class Prefetch {
     private static final int MIN_BATCH_ITEMS = 8;
 
     private final List<Item> items;
+    private final Set<ObjectName> names;
     private final long batchBytes;
 
     /** The first item that was in no batch. Guarded by this. */
@@ -92,6 +94,7 @@ public final class Prefetch {
                 .filter(item -> item.file().bytes() <= small)
                 .map(item -> item.bytes() <= small ? item : Item.document(item.file()))
                 .toList();
+        this.names = this.items.stream().map(item -> item.file().name()).collect(Collectors.toSet());
     }
 
     /** Returns a view of a repository that reads through this prefetch. It needs no closing. */
@@ -103,9 +106,8 @@ public final class Prefetch {
     }
 
     private Optional<byte[]> file(ObjectName name, ObjectStore store, JobControl control) throws IOException {
-        // A reader that asks for the manifest after a failure must not wait for a batch.
-        if (batches.stream().noneMatch(batch -> batch.covers(name))
-                && DataFileName.of(name).isPresent()) {
+        // A reader that asks for the manifest or a large file must not wait for a batch.
+        if (batches.stream().noneMatch(batch -> batch.covers(name)) && names.contains(name)) {
             control.awaitSlot();
             StoreWatch.current().call(() -> fetchFrom(name, RetryingStore.plain(store), control));
         }

@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -40,11 +43,14 @@ final class PrefixListing {
         List<StoredObject> found = new ArrayList<>();
         if (store.listsAllNames() || prefixes.size() <= 1) {
             store.forEach(prefixes, found::add);
-        } else {
-            ParallelRequests.of(store)
-                    .map(groups(List.copyOf(NamePrefixes.of(prefixes).shortest())), this::listGroup)
-                    .forEach(found::addAll);
+            return found;
         }
+        ParallelRequests requests = ParallelRequests.of(store);
+        Set<String> givenUp = new ConcurrentSkipListSet<>();
+        requests.map(groups(List.copyOf(NamePrefixes.of(prefixes).shortest())), group -> listGroup(group, givenUp))
+                .forEach(found::addAll);
+        requests.map(givenUp, prefix -> list(List.of(prefix))).forEach(found::addAll);
+        found.sort(Comparator.comparing(StoredObject::name));
         return found;
     }
 
@@ -72,7 +78,7 @@ final class PrefixListing {
         return mismatch < 0 ? first : first.substring(0, mismatch);
     }
 
-    private List<StoredObject> listGroup(List<String> group) throws IOException {
+    private List<StoredObject> listGroup(List<String> group, Set<String> givenUp) throws IOException {
         NamePrefixes wanted = NamePrefixes.of(group);
         AtomicLong allowed = new AtomicLong(NAMES_PER_PAGE * (1L + group.size() / PREFIXES_PER_PAGE));
         List<StoredObject> found = new ArrayList<>();
@@ -86,9 +92,8 @@ final class PrefixListing {
             });
             return found;
         } catch (TooManyNames e) {
-            return ParallelRequests.of(store).map(group, (String prefix) -> list(List.of(prefix))).stream()
-                    .flatMap(List::stream)
-                    .toList();
+            givenUp.addAll(group);
+            return List.of();
         }
     }
 

@@ -40,6 +40,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final String nodeId;
     private final boolean unconditionalAllowed;
     private final StoreChecks checks;
+    private final int maxParallelRequests;
     private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
     private final KnownTombstones tombstones = new KnownTombstones(Duration.ofSeconds(1));
@@ -54,6 +55,7 @@ public final class Repositories implements BackupRepository.Opener {
     /**
      * @param whenOpened receives each repository before its user does; must not throw
      * @param unconditionalAllowed whether stores without conditional writes are accepted
+     * @param maxParallelRequests lowers {@link ObjectStore#parallelRequests}
      */
     public Repositories(
             StoreOpener opener,
@@ -62,7 +64,9 @@ public final class Repositories implements BackupRepository.Opener {
             Consumer<BackupRepository> whenOpened,
             String nodeId,
             boolean unconditionalAllowed,
-            StoreChecks checks) {
+            StoreChecks checks,
+            int maxParallelRequests) {
+        this.maxParallelRequests = maxParallelRequests;
         this.checks = checks;
         this.opener = opener;
         this.signer = signer;
@@ -117,7 +121,7 @@ public final class Repositories implements BackupRepository.Opener {
         try {
             BackupRepository repository = new BackupRepository(
                     location,
-                    WatchedStore.open(opener, location, name -> countWrite(location, name)),
+                    WatchedStore.open(opener, location, maxParallelRequests, name -> countWrite(location, name)),
                     signer,
                     encryption,
                     unwrittenMarks,

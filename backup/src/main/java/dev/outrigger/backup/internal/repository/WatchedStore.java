@@ -33,9 +33,11 @@ final class WatchedStore implements ObjectStore {
 
     private final ObjectStore store;
     private final StoreWatch watch;
+    private final int maxParallelRequests;
     private final Consumer<ObjectName> changed;
 
-    private WatchedStore(ObjectStore store, StoreWatch watch, Consumer<ObjectName> changed) {
+    private WatchedStore(ObjectStore store, StoreWatch watch, int maxParallelRequests, Consumer<ObjectName> changed) {
+        this.maxParallelRequests = maxParallelRequests;
         this.store = store;
         this.watch = watch;
         this.changed = changed;
@@ -46,13 +48,15 @@ final class WatchedStore implements ObjectStore {
      *
      * @param changed called after each try to change a file of the location itself, since a failed one can take effect too
      */
-    static ObjectStore open(Repositories.StoreOpener opener, Location location, Consumer<ObjectName> changed)
+    static ObjectStore open(
+            Repositories.StoreOpener opener, Location location, int maxParallelRequests, Consumer<ObjectName> changed)
             throws IOException {
         StoreWatch watch = StoreWatch.current();
         ObjectStore store = watch.call(() -> opener.open(location));
         return new WatchedStore(
                 store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store,
                 watch,
+                maxParallelRequests,
                 changed);
     }
 
@@ -195,12 +199,12 @@ final class WatchedStore implements ObjectStore {
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new WatchedStore(watch.call(store::pieces), watch, piece -> {});
+        return new WatchedStore(watch.call(store::pieces), watch, maxParallelRequests, piece -> {});
     }
 
     @Override
     public int parallelRequests() {
-        return store.parallelRequests();
+        return Math.min(maxParallelRequests, store.parallelRequests());
     }
 
     @Override

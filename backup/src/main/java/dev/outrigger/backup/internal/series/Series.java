@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.names.IndexEntry;
 import dev.outrigger.backup.internal.names.SeriesFile;
 import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.pieces.PieceList;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -138,7 +139,7 @@ public final class Series {
      */
     public Optional<Damage> findMissing(List<ManifestShard> shards) throws IOException {
         PieceStore.Check check = checkByListing();
-        return repository.requests().map(shards, shard -> findDamage(shard, check)).stream()
+        return repository.requests().atMost(PieceList.MAX_OPEN).map(shards, shard -> findDamage(shard, check)).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }

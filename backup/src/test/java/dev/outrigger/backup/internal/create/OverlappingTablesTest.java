@@ -70,8 +70,8 @@ class OverlappingTablesTest {
 
     @Test
     void theSmallShardsOfAMemberWaitAtOnce(@TempDir Path spool) throws Exception {
-        node.seriesLength = 100; // With longer series, a request has fewer shards.
         SkippingNode node = new SkippingNode(new ImmutableTables(), spool);
+        node.seriesLength = 100; // With longer series, a request has fewer shards.
         IntStream.range(0, 32).forEach(shard -> node.tables.add("t", shard, "f" + shard, 10));
         node.isMember = true;
         node.parallelShards = 2;

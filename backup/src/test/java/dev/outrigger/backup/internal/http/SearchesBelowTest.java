@@ -37,7 +37,8 @@ class SearchesBelowTest {
                     any -> {},
                     "n1",
                     false,
-                    new StoreChecks(System::nanoTime)),
+                    new StoreChecks(System::nanoTime),
+                    1),
             () -> time.toNanos(),
             begun::add);
 

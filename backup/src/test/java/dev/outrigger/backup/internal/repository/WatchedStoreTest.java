@@ -21,7 +21,7 @@ class WatchedStoreTest {
         StoreWatch watch = new StoreWatch(() -> now.addAndGet(StoreWatch.MAX_SILENCE.toNanos()));
         Location location = Location.parse(root.toString());
         ObjectStore store =
-                watch.run(() -> WatchedStore.open(any -> TestDirectoryStore.open(root), location, name -> {}));
+                watch.run(() -> WatchedStore.open(any -> TestDirectoryStore.open(root), location, 1, name -> {}));
         ObjectStore pieces = store.pieces();
         for (int i = 0; i < 5; i++) {
             pieces.putIfAbsent(new ObjectName("file-" + i), new byte[1]);
