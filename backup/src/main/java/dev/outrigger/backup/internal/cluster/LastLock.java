@@ -19,7 +19,7 @@ public final class LastLock {
     /** A lock can have megabytes, and is of no use after its backup. */
     private volatile SoftReference<StoredLock> last = new SoftReference<>(null);
 
-    private final BaseCache bases = new BaseCache();
+    private final BaseCache bases = new BaseCache(true);
 
     /** Returns what else the requests of one backup would each read. */
     BaseCache bases() {

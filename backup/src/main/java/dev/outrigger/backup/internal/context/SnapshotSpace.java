@@ -117,10 +117,11 @@ public final class SnapshotSpace {
          */
         public void awaitRoom() {
             // The host may block this snapshot until another is closed, so the job of that one must be able to go on.
-            job.watch().releaseSlot();
-
             try {
-                job.watch().await(job, this::tryEnter);
+                job.watch().await(job, () -> {
+                    job.watch().releaseSlot(); // Each time, since a table that still runs takes it again.
+                    return tryEnter();
+                });
             } finally {
                 waitsForRoom = false;
             }

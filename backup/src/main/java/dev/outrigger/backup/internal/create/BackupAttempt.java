@@ -154,7 +154,7 @@ public final class BackupAttempt {
 
     private BackupOutcome writeLocked(BackupLock lock, List<IndexEntry> index)
             throws IOException, BackupConflictException {
-        try (BaseCache bases = new BaseCache()) {
+        try (BaseCache bases = new BaseCache(false)) {
             repository.index().add(context.writer(), lock.sequence(), request.id());
             AttemptContext attempt = new AttemptContext(
                     context, request, repository, lock, snapshots, bases, new BackupSize(control), control);

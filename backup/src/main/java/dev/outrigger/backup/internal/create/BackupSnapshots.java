@@ -272,16 +272,6 @@ public final class BackupSnapshots implements AutoCloseable {
                 .isPresent();
     }
 
-    /**
-     * Closes a snapshot that is read, if it may hold the host. Should the store then fail, the next attempt takes another. So one that
-     * shares its moment with others stays.
-     */
-    void releaseHost(TableName table) {
-        if (mayHoldHost(table) && !together.contains(table)) {
-            closeSnapshot(table);
-        }
-    }
-
     private void closeSnapshot(TableName table) {
         Optional.ofNullable(open.remove(table)).ifPresent(closed -> space.close(closed.snapshot()));
     }

@@ -102,6 +102,12 @@ final class FinalCheck {
             Optional<String> reason = reasons.get(i);
             if (reason.isPresent()) {
                 new ResultWriter(attempt.context(), repository, attempt.control()).recordInSeries(series, reason.get());
+                if (Piece.namedBy(reason.get())
+                        .filter(piece ->
+                                !piece.writer().equals(attempt.request().id()))
+                        .isPresent()) {
+                    repository.endSeries(series); // Also if the backups that had the piece are deleted by now.
+                }
                 if (repository.hasEnded(series)) {
                     return false;
                 }

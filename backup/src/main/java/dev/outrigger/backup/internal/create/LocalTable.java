@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Writes one open snapshot of this node: its metadata, and the shards that an earlier attempt in this process has not written from it. The
@@ -27,14 +26,11 @@ final class LocalTable implements ShardBackup.Listener {
     private final TableBackup backup;
     private final ShardBackup shards;
     private final Subtask<BackupFile> metadata;
-    private final AtomicInteger unread;
-    private final Runnable wasRead;
 
     /** Whether the lock was written before the shards were known, so that only the metadata lists them. */
     private volatile boolean isMetadataFirst;
 
-    /** @param wasRead called when the snapshot is not needed any more */
-    LocalTable(AttemptContext attempt, ShardWorkers workers, OpenTable open, Runnable wasRead) throws IOException {
+    LocalTable(AttemptContext attempt, ShardWorkers workers, OpenTable open) throws IOException {
         ListedTable files = open.files();
         BackupRequest request = attempt.request();
         byte[] document = new TableMetadata(
@@ -46,8 +42,6 @@ final class LocalTable implements ShardBackup.Listener {
         this.workers = workers;
         this.open = open;
         this.missing = open.missing();
-        this.unread = new AtomicInteger(missing.size());
-        this.wasRead = wasRead;
         this.backup = new TableBackup(files.name(), attempt);
         this.metadata = new Subtask<>(() -> backup.writeMetadata(document));
         this.shards =
@@ -91,13 +85,6 @@ final class LocalTable implements ShardBackup.Listener {
     @Override
     public void read(long bytes) {
         attempt.snapshots().addRead(bytes);
-    }
-
-    @Override
-    public void shardRead() {
-        if (unread.decrementAndGet() == 0) {
-            wasRead.run();
-        }
     }
 
     @Override

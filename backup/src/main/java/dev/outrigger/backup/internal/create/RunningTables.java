@@ -33,7 +33,7 @@ public final class RunningTables implements AutoCloseable {
     /** The oldest is first. */
     private final List<Running> running = new ArrayList<>();
 
-    /** Gets a permit whenever a table is read or has ended. That takes no memory, so a full heap leaves no job waiting. */
+    /** Gets a permit whenever a table has ended. That takes no memory, so a full heap leaves no job waiting. */
     private final Semaphore changes = new Semaphore(0);
 
     /** Null until the first table, since the coordinator of a cluster needs none. */
@@ -47,17 +47,13 @@ public final class RunningTables implements AutoCloseable {
         private final int shards;
         private final LocalTable table;
         private final Subtask<ManifestTable> task = new Subtask<>(this::write);
-        private volatile boolean isRead;
         private volatile boolean hasEnded;
 
         private Running(OpenTable open, ShardWorkers shared) throws IOException {
             this.name = open.files().name();
             this.bytes = open.files().tarBytes();
             this.shards = Math.max(1, open.files().shards().size());
-            this.table = new LocalTable(attempt, shared, open, () -> {
-                isRead = true;
-                changes.release();
-            });
+            this.table = new LocalTable(attempt, shared, open);
         }
 
         private ManifestTable write() throws Exception {
@@ -171,7 +167,7 @@ public final class RunningTables implements AutoCloseable {
             // One that is partly written begins a phase, in which that part counts as done.
             return open.get().written().isEmpty() && open.get().files().tarBytes() < MAX_BYTES;
         }
-        running.stream().filter(table -> table.isRead).forEach(table -> snapshots.releaseHost(table.name));
+        // The next engine would stay paused while its shards wait behind the uploads of these.
         return running.stream().noneMatch(table -> snapshots.mayHoldHost(table.name))
                 && snapshots.space().hasRoomBeside(bytes);
     }

@@ -76,9 +76,6 @@ public final class ShardBackup {
         /** Receives how much is read of the host's files. */
         void read(long bytes);
 
-        /** Called when a shard does not need its snapshot any more. */
-        default void shardRead() {}
-
         /** Called before an archive is begun. Waits until it may be. */
         default void beforeCreate() throws Exception {}
 
@@ -223,7 +220,6 @@ public final class ShardBackup {
         try (ObjectSink sink = repository.createArchive(target.name(), target.maxBytes())) {
             ArchiveSummary summary = workers.compress(() -> writer.write(sink, target.header(), target.files(), files));
             reading.release();
-            listener.shardRead();
             files.finish(summary.sha256());
             commit(sink, target, summary, Optional.empty());
         }
@@ -249,7 +245,6 @@ public final class ShardBackup {
                 @Override
                 public void ended() {
                     reading.release();
-                    listener.shardRead();
                 }
             };
             ArchiveSummary summary =

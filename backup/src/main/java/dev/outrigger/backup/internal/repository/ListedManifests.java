@@ -52,7 +52,7 @@ public final class ListedManifests {
         this.tombstones = tombstones;
     }
 
-    /** @param object the manifest in a listing; if that did not have it, it may exist all the same */
+    /** A manifest as a listing has it. If the listing lacks it, it may exist all the same. */
     public record Entry(BackupId id, Optional<StoredObject> object) {
 
         public static Entry of(BackupId id, StoredObject object) {

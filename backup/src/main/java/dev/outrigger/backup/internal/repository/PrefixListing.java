@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Lists the objects of many prefixes that have few objects each, such as the records of all backups of a series.
@@ -64,11 +66,19 @@ final class PrefixListing {
                         .add(prefix);
             }
             if (groups.size() > MAX_GROUPS) {
-                break;
+                List<String> most = Collections.max(groups.values(), Comparator.comparingInt(List::size));
+                return best.size() == 1 && most.size() > sorted.size() / 2 ? groupsApart(most, sorted) : best;
             }
             best = groups.values();
         }
         return best;
+    }
+
+    /** A few ids of an operator must not take the common beginning from those of the schedule. */
+    private static List<List<String>> groupsApart(List<String> most, List<String> sorted) {
+        List<String> others = new ArrayList<>(sorted);
+        others.removeAll(Set.copyOf(most));
+        return Stream.concat(groups(most).stream(), groups(others).stream()).toList();
     }
 
     private static String commonBeginning(List<String> sorted) {

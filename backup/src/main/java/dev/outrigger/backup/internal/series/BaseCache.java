@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the {@link SeriesBases} of the latest backups, so that their tables do not each list the series. Safe for use by many threads. */
 public final class BaseCache implements AutoCloseable {
@@ -33,11 +35,17 @@ public final class BaseCache implements AutoCloseable {
     /** The least recently used first. Guarded by this. */
     private final Map<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** @param attemptId that of the lock */
+    private final boolean outlivesBackups;
+
+    /** One attempt at a backup in one series. */
     public record Key(Location location, SeriesFile.Member member, String attemptId) {}
 
-    /** @param search soft, since it can be as large as a manifest */
-    private record Entry(SoftReference<BaseSearch> search, PieceListing readable) {}
+    private record Entry(Supplier<@Nullable BaseSearch> search, PieceListing readable) {}
+
+    /** @param outlivesBackups whether the bases must give way if memory is short, since they can be as large as a manifest */
+    public BaseCache(boolean outlivesBackups) {
+        this.outlivesBackups = outlivesBackups;
+    }
 
     /** Returns the bases for a backup. Its member file must have been written: a {@link Sweep} relies on that order. */
     public SeriesBases get(Key key, BackupRepository repository, BackupContext context, JobControl control)
@@ -58,7 +66,7 @@ public final class BaseCache implements AutoCloseable {
             close(readable);
             throw e;
         }
-        put(key, new Entry(new SoftReference<>(search.get()), readable));
+        put(key, new Entry(outlivesBackups ? new SoftReference<>(search.get())::get : search::get, readable));
         return new SeriesBases(repository, series, search.get(), readable);
     }
 

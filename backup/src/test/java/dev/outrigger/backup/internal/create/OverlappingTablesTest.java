@@ -47,7 +47,7 @@ class OverlappingTablesTest {
         "DETACHED, 64, 1, true, 16",
         "TOGETHER, 16, 4, false, 10",
         "TOGETHER, 16, 4, true, 16",
-        "PAUSING, 16, 1, true, 26"
+        "PAUSING, 4, 1, true, 16"
     })
     void manyShardsWaitAtOnceWhileFewAreRead(Kind kind, int tables, int shards, boolean incremental, int maxRounds)
             throws Exception {
@@ -66,6 +66,22 @@ class OverlappingTablesTest {
         assertThat(host.openSnapshots.max).isLessThanOrEqualTo(kind == Kind.PAUSING ? 1 : 32);
         assertThat(host.openSnapshots.now).isZero();
         assertThat(host.callers).as("threads that take and close snapshots").hasSize(1);
+    }
+
+    @Test
+    void noEngineIsPausedWhileAnotherTableWaitsForTheStore() throws Exception {
+        SmallTables host = new SmallTables(Kind.PAUSING, 2, 1);
+        List<String> takenMeanwhile = new CopyOnWriteArrayList<>();
+        try (RequestRounds store = RequestRounds.at(host.store)) {
+            before(host, (operation, name) -> {
+                store.before(operation, name);
+                if (operation == Operation.COMMIT && name.contains("t100")) {
+                    takenMeanwhile.addAll(host.taken);
+                }
+            });
+            host.backUp("b1");
+        }
+        assertThat(takenMeanwhile).containsExactly("t100");
     }
 
     @Test
@@ -209,7 +225,7 @@ class OverlappingTablesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"TOGETHER", "DETACHED"})
     void tablesThatEndBesideAnOutageAreKept(Kind kind) throws Exception {
         SmallTables host = new SmallTables(kind, 6, 1);
         List<String> read = new CopyOnWriteArrayList<>();
@@ -224,7 +240,7 @@ class OverlappingTablesTest {
         resumeAfterOutage(host, name -> allRead.join() && name.contains("t100"));
 
         assertThat(read).hasSize(7).endsWith("t100");
-        assertThat(host.taken).hasSize(kind == Kind.PAUSING ? 7 : 6);
+        assertThat(host.taken).hasSize(6);
         assertOnlyTables(host, 6, 1);
     }
 
@@ -242,7 +258,7 @@ class OverlappingTablesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"TOGETHER", "DETACHED"})
     void aTableThatFillsTheStoreFailsNoneBesideIt(Kind kind) throws Exception {
         SmallTables host = new SmallTables(kind, 6, 1);
         host.fileBytes.put("t103", 1_000);

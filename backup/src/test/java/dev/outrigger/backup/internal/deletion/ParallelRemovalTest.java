@@ -85,7 +85,7 @@ class ParallelRemovalTest {
         for (int i = 0; i < others; i++) {
             location.write("shard-1-users-b1.tar.zs" + i, new byte[0]);
         }
-        long bytes = 7 + location.content("users-b1-metadata.json").length;
+        long bytes = 7L + location.content("users-b1-metadata.json").length;
 
         GcResult removed = deletion.finish(ID, JobControl.NONE);
 

@@ -19,6 +19,18 @@ class PrefixListingTest {
     private final List<String> requests = new ArrayList<>();
 
     @Test
+    void aFewOtherIdsCostOnlyTheirOwnRequests() throws IOException {
+        List<String> ids = new ArrayList<>(hourly(97, "a"));
+        ids.addAll(List.of("before-upgrade-", "manual-", "test-"));
+        write(ids);
+        write(IntStream.range(0, 20_000).mapToObj(shard -> "shard-" + shard).toList());
+
+        assertFinds(ids);
+
+        assertThat(requests).hasSize(4);
+    }
+
+    @Test
     void idsAroundTheNewYearNeedNoListingOfOlderTombstones() throws IOException {
         List<String> year = hourly(8_800, "a");
         write(year);

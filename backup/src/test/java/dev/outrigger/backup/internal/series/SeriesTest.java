@@ -85,6 +85,23 @@ class SeriesTest {
     }
 
     @Test
+    void aBackupCompletesInANewSeriesAlsoIfNoOtherOneHasItsLostPieces() throws Exception {
+        location.backup("b1");
+        List<StoredObject> reused = pieces();
+        Step loss = () -> {
+            delete("b1");
+            for (StoredObject piece : reused) {
+                location.store.pieces().delete(piece.name());
+            }
+        };
+
+        location.attempt(before(Operation.COMMIT, "shard-0-users-b2.pieces", loss), "node-1", "b2")
+                .run();
+
+        assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
+    @Test
     void piecesThatAreCopiedOntoThemselvesDuringABackupAreNoDamage() throws Exception {
         location.backup("b1");
         MemoryStore store = location.store.pieces();
