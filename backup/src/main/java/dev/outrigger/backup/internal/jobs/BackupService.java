@@ -11,7 +11,9 @@ import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.manifest.BadManifestException;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.BackupNames;
 import dev.outrigger.backup.internal.names.RuleName;
+import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredManifests;
@@ -155,7 +157,16 @@ public final class BackupService {
     private BackupId unused(BackupId clientId, Location location, BackupRepository repository)
             throws IOException, RejectedRequestException {
         StoredManifests manifests = repository.manifests();
-        BackupId last = manifests.latest(clientId);
+        // Most ids are new, which one round of requests shows. Only the lock of the job decides.
+        Answer<BackupId> latest = new Answer<>(() -> manifests.latest(clientId));
+        Answer<Boolean> isLocked = new Answer<>(() -> repository.locks().isLocked(clientId));
+        Answer<Boolean> isDecided = new Answer<>(
+                () -> repository.stat(new BackupNames(clientId).manifest()).isPresent());
+        repository.requests().all(latest, isLocked, isDecided);
+        BackupId last = latest.get();
+        if (last.equals(clientId) && !isLocked.get() && !isDecided.get()) {
+            return last;
+        }
         try {
             Optional<Manifest> decided = manifests.read(last);
             if (decided.isEmpty()) {
