@@ -105,7 +105,7 @@ class LaterBackupTest {
                 assertThat(Set.copyOf(
                                 new Operator(at.node, BUCKET).listed("series").values()))
                         .hasSize(1);
-                assertThat(second).hasSizeLessThanOrEqualTo(MAX_REQUESTS + 2 * perMember);
+                assertThat(second).hasSizeLessThanOrEqualTo(hasObjectLock ? 50 : MAX_REQUESTS);
                 assertThat(hundredth).hasSize(second.size() + 98 * perMember);
             }
         }

@@ -128,17 +128,17 @@ class SimulatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                " 61 | is canceled after a crash, with a table in place",
+                "136 | is canceled after a crash, with a table in place",
                 "139 | has lost its temporary name",
-                " 15 | is not on the disk",
-                "  5 | was found damaged meanwhile",
-                "  1 | continues with other recipients",
-                "  4 | The members encrypt to different keys",
-                " 13 | cannot be read: bad sector",
-                " 66 | although member n2 has some",
+                " 93 | is not on the disk",
+                "  1 | was found damaged meanwhile",
+                "  0 | continues with other recipients",
+                "  0 | The members encrypt to different keys",
+                "  3 | cannot be read: bad sector",
+                " 92 | although member n2 has some",
                 "  3 | although the newest backup of this node or cluster",
-                " 96 | although this node may replace the one that made",
-                "  3 | This node cannot restore or test the backup",
+                "137 | although this node may replace the one that made",
+                " 35 | This node cannot restore or test the backup",
                 " 26 | it has the earlier content"
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
