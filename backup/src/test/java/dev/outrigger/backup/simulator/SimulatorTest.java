@@ -129,7 +129,6 @@ class SimulatorTest {
             delimiter = '|',
             value = {
                 "136 | is canceled after a crash, with a table in place",
-                "139 | has lost its temporary name",
                 " 93 | is not on the disk",
                 "  1 | was found damaged meanwhile",
                 "  0 | continues with other recipients",
@@ -143,6 +142,11 @@ class SimulatorTest {
             })
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));
+    }
+
+    @Test
+    void aManifestWhoseTemporaryNameIsRemovedEarlyLosesNothing() throws IOException {
+        assertThat(play(50).history()).anyMatch(line -> line.contains("has lost its temporary name"));
     }
 
     /** Plays a history without reordering. */
