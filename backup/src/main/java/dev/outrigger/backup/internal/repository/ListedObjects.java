@@ -39,7 +39,7 @@ final class ListedObjects {
         NavigableSet<String> rest = new TreeSet<>();
         Map<ObjectName, StoredObject> found = find(store, names, names.size(), rest);
         ParallelRequests.of(store)
-                .map(rest, name -> stat(store, new ObjectName(name)))
+                .map(names.stream().filter(name -> rest.contains(name.value())).toList(), name -> stat(store, name))
                 .forEach(answer -> answer.ifPresent(object -> found.put(object.name(), object)));
         return found;
     }

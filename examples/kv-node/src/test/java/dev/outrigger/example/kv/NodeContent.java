@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 
 /** Writes generations of values into the tables of a node, and finds out which ones are there. */
 final class NodeContent {
@@ -109,6 +110,21 @@ final class NodeContent {
         } catch (UncheckedIOException e) {
             assertThat(e).hasMessageContaining("no such table");
             return false;
+        }
+    }
+
+    /** Gives all keys random values, with a total length. */
+    static void writeNoise(NodeProcess node, int bytes) {
+        List<String> all = Generation.keys().toList();
+        Random random = new Random(1);
+        try (RespPipe resp = new RespPipe(node.respPort())) {
+            resp.ask(all.stream()
+                    .map(key -> {
+                        byte[] value = new byte[bytes / all.size()];
+                        random.nextBytes(value);
+                        return new byte[][] {SET, key.getBytes(UTF_8), value};
+                    })
+                    .toList());
         }
     }
 

@@ -119,7 +119,13 @@ final class RestoringNodeTest {
 
     @Test
     void aNodeThatIsKilledDuringARehearsalKeepsItsTablesAndNothingElse() {
-        HttpResponse<String> begun = node.post("/api/v1/backups/b1/prove", "{" + LOCATION + "}");
+        // Small shards would be requested before they have a directory.
+        NodeContent.writeNoise(node, 32 << 20);
+        assertThat(node.post("/api/v1/backup", "{\"backup_id\":\"large\"," + LOCATION + "}")
+                        .statusCode())
+                .isEqualTo(200);
+        content.write(node, FIRST);
+        HttpResponse<String> begun = node.post("/api/v1/backups/large/prove", "{" + LOCATION + "}");
         assertThat(begun.statusCode()).as(begun.body()).isEqualTo(202);
         await("the first shard").until(proxy::isReached);
         assertThat(directory.resolve("data/restore")).isNotEmptyDirectory();
