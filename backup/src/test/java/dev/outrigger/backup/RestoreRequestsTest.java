@@ -59,7 +59,7 @@ class RestoreRequestsTest {
 
     @Test
     void aMemberReadsTheManifestOnceAndThenAllItsTablesTogether() throws Exception {
-        try (TestCluster cluster = new TestCluster(directory, builder -> builder.parallelShards(1))) {
+        try (TestCluster cluster = new TestCluster(directory, builder -> builder.parallelShards(2))) {
             TestCluster.Node coordinator = cluster.node("n1");
             assertThat(coordinator.post("/backup", backupRequest("b1"))).startsWith("200");
             try (RequestRounds recorded = RequestRounds.at(cluster.node("n2").store)) {

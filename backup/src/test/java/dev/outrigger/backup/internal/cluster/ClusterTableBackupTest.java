@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
+import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.JobStoppedException;
@@ -162,7 +163,8 @@ class ClusterTableBackupTest {
             @Override
             public void before(MemoryStore.Operation operation, String name) throws IOException {
                 fixture.members.runStepHook();
-                if (operation == MemoryStore.Operation.PUT_IF_ABSENT && name.equals("lower-b1-metadata.json")) {
+                if (operation == MemoryStore.Operation.PUT_IF_ABSENT
+                        && PlainNames.of(name).equals("lower-b1-metadata.json")) {
                     throw StoreException.of("the store", new IOException("no answer"));
                 }
             }
@@ -391,6 +393,7 @@ class ClusterTableBackupTest {
         ClusterBackupFixture fixture = new ClusterBackupFixture();
         fixture.leaders.put(0, ClusterBackupFixture.N2);
         MemoryStore store = fixture.sharedStore.newClient();
+        store.allowParallelRequests(2);
         ParallelHook hook = new ParallelHook(MemoryStore.Operation.STAT, fixture.sharedStore, true);
         store.setHook(hook);
         fixture.coordinator(store, 2).run();

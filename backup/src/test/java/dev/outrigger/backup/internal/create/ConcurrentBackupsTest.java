@@ -200,6 +200,7 @@ class ConcurrentBackupsTest {
         for (boolean written : new boolean[] {false, true}) {
             MemoryStore place = new MemoryStore();
             MemoryStore store = place.newClient();
+            store.allowParallelRequests(2);
             ParallelHook hook = new ParallelHook(MemoryStore.Operation.STAT, place, written);
             store.setHook(hook);
             new BackupAttempt(
