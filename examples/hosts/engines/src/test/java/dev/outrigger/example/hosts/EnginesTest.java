@@ -141,7 +141,8 @@ class EnginesTest {
         try (EngineNode node = EngineNode.start(tables, directory)) {
             hsqldb(data, "CREATE TABLE notes (id INT)");
             hsqldb(data, "INSERT INTO notes VALUES 1");
-            assertThat(node.tryBackUp(0)).contains("\"status\":\"completed\"", "'app.log' open for writing");
+            // CHECKPOINT reopens the log, so a backup sees that file only if it gets the same descriptor again.
+            assertThat(node.tryBackUp(0)).contains("\"status\":\"completed\"", "left 'app.lck'", "open for writing");
             await().untilAsserted(() ->
                     assertThat(node.get("/api/v1/status")).contains("A restore would fail", "shut the engine down"));
 
