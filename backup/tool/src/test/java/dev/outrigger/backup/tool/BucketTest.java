@@ -185,7 +185,7 @@ class BucketTest extends ToolTestBase {
     @Test
     void aBackupThatIsDeletedMeanwhileIsNotDamaged() {
         bucket.beforeGet = key -> {
-            if (key.endsWith("orders-b1.tar.zst")) {
+            if (key.endsWith("shard-0-users-b1.tar.zst")) {
                 prod.write(backup.withStatus(ManifestStatus.DELETED));
                 Files.deleteIfExists(prod.directory.resolve("shard-0-users-b1.tar.zst"));
             }
