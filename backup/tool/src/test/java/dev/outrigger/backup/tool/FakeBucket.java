@@ -29,7 +29,7 @@ final class FakeBucket implements AutoCloseable {
     /** Until when all objects are locked. */
     volatile Optional<Instant> lockedUntil = Optional.empty();
 
-    /** Runs before an object is returned. */
+    /** Runs before a GET looks for its object. */
     volatile Hook beforeGet = key -> {};
 
     private final Path root;
@@ -57,6 +57,9 @@ final class FakeBucket implements AutoCloseable {
             methods.add(exchange.getRequestMethod());
             authorizations.add(exchange.getRequestHeaders().getFirst("Authorization"));
             String key = exchange.getRequestURI().getPath().replaceFirst("/backups/?", "");
+            if (!key.isEmpty() && exchange.getRequestMethod().equals("GET")) {
+                beforeGet.run(key);
+            }
             Path file = root.resolve(key);
             exchange.getResponseHeaders().set("ETag", "\"1\"");
             if (key.isEmpty()) {
@@ -79,7 +82,6 @@ final class FakeBucket implements AutoCloseable {
             } else if (refusals.containsKey(key)) {
                 send(exchange, 403, "<Error><Code>" + refusals.get(key) + "</Code></Error>");
             } else {
-                beforeGet.run(key);
                 exchange.sendResponseHeaders(200, Files.size(file));
                 Files.copy(file, exchange.getResponseBody());
             }
