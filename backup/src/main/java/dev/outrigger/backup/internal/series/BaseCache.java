@@ -21,8 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /** Keeps the {@link SeriesBases} of the latest backups, so that their tables do not each list the series. Safe for use by many threads. */
 public final class BaseCache implements AutoCloseable {
@@ -40,9 +39,12 @@ public final class BaseCache implements AutoCloseable {
     /** One attempt at a backup in one series. */
     public record Key(Location location, SeriesFile.Member member, String attemptId) {}
 
-    private record Entry(Supplier<@Nullable BaseSearch> search, PieceListing readable) {}
+    private record Entry(Function<BackupRepository, Optional<SeriesBases>> bases, PieceListing readable) {}
 
-    /** @param outlivesBackups whether the bases must give way if memory is short, since they can be as large as a manifest */
+    /**
+     * @param outlivesBackups whether the cache serves the requests to a member, and not one attempt with one repository. The bases then give
+     *     way if memory is short, since they can be as large as a manifest
+     */
     public BaseCache(boolean outlivesBackups) {
         this.outlivesBackups = outlivesBackups;
     }
@@ -52,10 +54,10 @@ public final class BaseCache implements AutoCloseable {
             throws IOException {
         SeriesId series = key.member().series();
         synchronized (this) {
-            Entry known = entries.get(key);
-            BaseSearch search = known == null ? null : known.search().get();
-            if (known != null && search != null) {
-                return new SeriesBases(repository, series, search, known.readable());
+            Optional<SeriesBases> known = Optional.ofNullable(entries.get(key))
+                    .flatMap(entry -> entry.bases().apply(repository));
+            if (known.isPresent()) {
+                return known.get();
             }
         }
         PieceListing readable = new PieceListing(context.pieces().spoolDirectory());
@@ -66,8 +68,22 @@ public final class BaseCache implements AutoCloseable {
             close(readable);
             throw e;
         }
-        put(key, new Entry(outlivesBackups ? new SoftReference<>(search.get())::get : search::get, readable));
-        return new SeriesBases(repository, series, search.get(), readable);
+        SeriesBases bases = new SeriesBases(repository, series, search.get(), readable);
+        put(
+                key,
+                outlivesBackups
+                        ? forRequests(series, search.get(), readable)
+                        : new Entry(same -> Optional.of(bases), readable));
+        return bases;
+    }
+
+    /** Each request to a member has its own repository, and gets its own bases, so that it does not wait for another one. */
+    private static Entry forRequests(SeriesId series, BaseSearch search, PieceListing readable) {
+        SoftReference<BaseSearch> reference = new SoftReference<>(search);
+        return new Entry(
+                repository -> Optional.ofNullable(reference.get())
+                        .map(kept -> new SeriesBases(repository, series, kept, readable)),
+                readable);
     }
 
     /** The index tells the order of the members. Those that it lacks are deleted. */
@@ -87,7 +103,9 @@ public final class BaseCache implements AutoCloseable {
                 .filter(id -> members.contains(new SeriesFile.Member(own.series(), id)))
                 .toList();
         BaseSearch search = new BaseSearch(own.series(), context.nodeId(), backups);
-        search.readNext(repository);
+        if (!backups.isEmpty()) {
+            search.read(repository, backups.get(0));
+        }
         return search;
     }
 

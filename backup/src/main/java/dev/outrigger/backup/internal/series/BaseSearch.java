@@ -19,13 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the base of each shard for one backup: the list in the newest backup of the series in which this node wrote the shard, else in the
  * newest that has it. Replicas have different files, so those of this node fit best.
  *
  * <p>Reads the manifests from the newest, and only as far as needed, which is mostly one. A base that it misses costs only an upload. Safe
- * for use by many threads.
+ * for use by many threads. It holds no lock while it asks the store, since a member shares it between requests, and one that the coordinator
+ * has given up on must not hold up its repetition.
  */
 final class BaseSearch {
 
@@ -51,13 +53,18 @@ final class BaseSearch {
         this.unread = new ArrayDeque<>(backups.subList(0, Math.min(MAX_MANIFESTS, backups.size())));
     }
 
-    /** Holds the lock while it asks the store. */
-    synchronized Optional<ManifestShard> find(BackupRepository repository, TableName table, int id) throws IOException {
+    Optional<ManifestShard> find(BackupRepository repository, TableName table, int id) throws IOException {
         Shard shard = new Shard(table, id);
-        while (!unread.isEmpty() && !isSettled(shard)) {
-            readNext(repository);
+        for (BackupId next = nextFor(shard); next != null; next = nextFor(shard)) {
+            read(repository, next);
         }
-        return Optional.ofNullable(bases.get(shard));
+        synchronized (this) {
+            return Optional.ofNullable(bases.get(shard));
+        }
+    }
+
+    private synchronized @Nullable BackupId nextFor(Shard shard) {
+        return isSettled(shard) ? null : unread.peek();
     }
 
     /** A shard is new if a backup of its table lacks it, and a table is new if a backup of all tables does. */
@@ -69,14 +76,15 @@ final class BaseSearch {
         return completed.contains(shard.table()) || (knowsAllTables && !failed.contains(shard.table()));
     }
 
-    synchronized void readNext(BackupRepository repository) throws IOException {
-        if (!unread.isEmpty()) {
-            new Series(repository, series)
-                    .backup(repository.ownManifests(), unread.element())
-                    .filter(backup ->
-                            backup.recipients().equals(repository.files().recipients()))
-                    .ifPresent(this::add);
-            unread.remove();
+    /** Reads the newest backup that is still unread. If several callers read it at once, the first answer counts. */
+    void read(BackupRepository repository, BackupId next) throws IOException {
+        Optional<Manifest> manifest = new Series(repository, series)
+                .backup(repository.ownManifests(), next)
+                .filter(backup -> backup.recipients().equals(repository.files().recipients()));
+        synchronized (this) {
+            if (unread.remove(next)) {
+                manifest.ifPresent(this::add);
+            }
         }
     }
 

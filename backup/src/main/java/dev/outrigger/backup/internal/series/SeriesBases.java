@@ -30,7 +30,12 @@ public final class SeriesBases {
 
     /** Returns the base of a shard, if it has one. */
     public Optional<ManifestShard> of(TableName table, int shard) throws IOException {
-        return StoreWatch.current().call(() -> search.find(repository, table, shard));
+        return StoreWatch.current().call(() -> find(table, shard));
+    }
+
+    /** Holds the lock while it asks the store, so that shards which begin together do not each read the same manifest. */
+    private synchronized Optional<ManifestShard> find(TableName table, int shard) throws IOException {
+        return search.find(repository, table, shard);
     }
 
     /** Returns pieces that could be read when the backup began. The check before the commit finds later damage. */

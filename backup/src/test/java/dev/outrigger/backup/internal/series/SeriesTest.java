@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.deletion.BackupExpiration;
 import dev.outrigger.backup.internal.deletion.GcResult;
 import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.manifest.SigningKey;
 import dev.outrigger.backup.internal.manifest.Stamp;
@@ -42,6 +43,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,37 @@ class SeriesTest {
 
         assertThat(manifest("b2").series()).isNotEqualTo(manifest("b1").series());
         assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
+    @Test
+    void aRequestToAMemberFindsItsBaseWhileAnEarlierOneHangsAtTheSameManifest() throws Exception {
+        location.backup("b1", "users");
+        location.backup("b2", "empty");
+        TableName users = new TableName("users");
+        ManifestShard base = manifest("b1").table(users).orElseThrow().shards().get(0);
+        try (BaseCache cache = new BaseCache(true)) {
+            FutureTask<Optional<ManifestShard>> later = new FutureTask<>(
+                    () -> basesOfNextBackup(cache, location.store).of(users, 0));
+            MemoryStore hanging = before(Operation.READ, TestLocation.manifestName("b1"), () -> {
+                new Thread(later).start();
+                later.get(30, TimeUnit.SECONDS);
+            });
+
+            assertThat(basesOfNextBackup(cache, hanging).of(users, 0)).contains(base);
+
+            assertThat(later).isDone();
+            assertThat(later.get()).contains(base);
+        }
+    }
+
+    @Test
+    void theTablesOfOneAttemptShareTheirBases() throws Exception {
+        location.backup("b1");
+        try (BaseCache cache = new BaseCache(false)) {
+            SeriesBases first = basesOfNextBackup(cache, location.store);
+
+            assertThat(basesOfNextBackup(cache, location.store)).isSameAs(first);
+        }
     }
 
     @Test
@@ -465,6 +499,16 @@ class SeriesTest {
             }
         }
         assertThat(verifier().verify(new BackupId(id)).newDamage()).isTrue();
+    }
+
+    private SeriesBases basesOfNextBackup(BaseCache cache, MemoryStore through) throws Exception {
+        BackupRepository repository = location.repository(through);
+        SeriesFile.Member next = new SeriesFile.Member(manifest("b1").series().orElseThrow(), new BackupId("next"));
+        return cache.get(
+                new BaseCache.Key(repository.location(), next, "attempt"),
+                repository,
+                location.context(),
+                JobControl.NONE);
     }
 
     private void delete(String id) throws Exception {
