@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.context.StoreWatch;
 import dev.outrigger.backup.internal.create.BackupSnapshots.OpenTable;
+import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
@@ -167,8 +168,9 @@ public final class RunningTables implements AutoCloseable {
             // One that is partly written begins a phase, in which that part counts as done.
             return open.get().written().isEmpty() && open.get().files().tarBytes() < MAX_BYTES;
         }
-        // The next engine would stay paused while its shards wait behind the uploads of these.
-        return running.stream().noneMatch(table -> snapshots.mayHoldHost(table.name))
+        // A host's own source may pause the next engine, whose shards would then wait behind the uploads of these.
+        return attempt.context().source() instanceof TableLayoutOwner
+                && running.stream().noneMatch(table -> snapshots.mayHoldHost(table.name))
                 && snapshots.space().hasRoomBeside(bytes);
     }
 

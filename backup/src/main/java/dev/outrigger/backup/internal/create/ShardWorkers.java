@@ -57,7 +57,10 @@ public final class ShardWorkers implements AutoCloseable {
         if (!recordsDamage.getAndSet(true)) {
             boolean isRecorded = false;
             try {
-                new ResultWriter(context, repository, control).recordInSeries(series, reason);
+                if (!new ResultWriter(context, repository, control).recordInSeries(series, reason)) {
+                    repository.endSeries(
+                            series); // This backup uploads the lost data again, so no later one would meet the damage.
+                }
                 isRecorded = true;
             } finally {
                 recordsDamage.set(isRecorded);

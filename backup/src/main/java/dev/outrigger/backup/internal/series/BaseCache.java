@@ -53,12 +53,9 @@ public final class BaseCache implements AutoCloseable {
     public SeriesBases get(Key key, BackupRepository repository, BackupContext context, JobControl control)
             throws IOException {
         SeriesId series = key.member().series();
-        synchronized (this) {
-            Optional<SeriesBases> known = Optional.ofNullable(entries.get(key))
-                    .flatMap(entry -> entry.bases().apply(repository));
-            if (known.isPresent()) {
-                return known.get();
-            }
+        Optional<SeriesBases> known = find(key, repository);
+        if (known.isPresent()) {
+            return known.get();
         }
         PieceListing readable = new PieceListing(context.pieces().spoolDirectory());
         Answer<BaseSearch> search = new Answer<>(() -> begin(key.member(), repository, context));
@@ -69,12 +66,15 @@ public final class BaseCache implements AutoCloseable {
             throw e;
         }
         SeriesBases bases = new SeriesBases(repository, series, search.get(), readable);
-        put(
-                key,
-                outlivesBackups
-                        ? forRequests(series, search.get(), readable)
-                        : new Entry(same -> Optional.of(bases), readable));
-        return bases;
+        Entry entry = outlivesBackups
+                ? forRequests(series, search.get(), readable)
+                : new Entry(same -> Optional.of(bases), readable);
+        return putIfAbsent(key, entry, repository).orElse(bases);
+    }
+
+    private synchronized Optional<SeriesBases> find(Key key, BackupRepository repository) {
+        return Optional.ofNullable(entries.get(key))
+                .flatMap(entry -> entry.bases().apply(repository));
     }
 
     /** Each request to a member has its own repository, and gets its own bases, so that it does not wait for another one. */
@@ -109,12 +109,19 @@ public final class BaseCache implements AutoCloseable {
         return search;
     }
 
-    private synchronized void put(Key key, Entry entry) {
+    /** Returns the bases of a request that was quicker, if there is one. Its shards may be using their listing. */
+    private synchronized Optional<SeriesBases> putIfAbsent(Key key, Entry entry, BackupRepository repository) {
+        Optional<SeriesBases> known = find(key, repository);
+        if (known.isPresent()) {
+            close(entry.readable());
+            return known;
+        }
         forget(key);
         entries.put(key, entry);
         if (entries.size() > MAX_BACKUPS) {
             forget(entries.keySet().iterator().next());
         }
+        return Optional.empty();
     }
 
     /** Lets the next call list the series again. A shard that still uses the old listing asks the store for each piece. */

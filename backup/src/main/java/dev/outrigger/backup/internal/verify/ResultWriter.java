@@ -67,11 +67,15 @@ public final class ResultWriter {
      * Records damage that a running backup has met in its series. That backup then begins again in a new series. Does nothing if no backup
      * that exists is affected, or the series has its mark.
      *
+     * <p>Here the search comes before the mark, since the base may merely have been deleted.
+     *
      * @param reason why a file of the series is damaged
+     * @return false if the store has failed, so that the series may lack its mark
      */
-    public void recordInSeries(SeriesId series, String reason) throws IOException {
+    public boolean recordInSeries(SeriesId series, String reason) throws IOException {
         try {
             search(series, reason);
+            return true;
         } catch (StoreException e) {
             // An old file that times out for ever must not prevent the new backup.
             LOG.warn(
@@ -79,6 +83,7 @@ public final class ResultWriter {
                     series,
                     BackupFile.sentence(reason),
                     e);
+            return false;
         }
     }
 
@@ -89,7 +94,7 @@ public final class ResultWriter {
         SharedDamage damage = new SharedDamage(repository, series);
         damage.add(reason);
         damage.addMissing();
-        List<VerificationResult> affected = damage.unrecorded(context.writer());
+        List<VerificationResult> affected = damage.unrecorded(context.writer(), control);
         if (!affected.isEmpty()) {
             mark(series, affected.get(0));
             storeOthers(affected);
@@ -123,8 +128,8 @@ public final class ResultWriter {
             } else if (searched.containsAll(damage.pieces())) {
                 return List.of(); // Otherwise each damaged backup of a series would read the lists of all others.
             }
-            List<VerificationResult> affected =
-                    damage.unrecorded(backup.origin().map(BackupOrigin::writer).orElse(context.writer()));
+            List<VerificationResult> affected = damage.unrecorded(
+                    backup.origin().map(BackupOrigin::writer).orElse(context.writer()), JobControl.NONE);
             storeOthers(affected.stream()
                     .filter(result -> !result.id().equals(own.id()))
                     .toList());

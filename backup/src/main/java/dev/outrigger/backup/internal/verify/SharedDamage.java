@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.verify;
 
 import dev.outrigger.backup.internal.archive.TransferControl;
 import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.internal.manifest.ManifestShard;
 import dev.outrigger.backup.internal.names.PieceName;
@@ -10,6 +11,7 @@ import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.internal.names.WriterName;
 import dev.outrigger.backup.internal.pieces.FailedReadException;
 import dev.outrigger.backup.internal.pieces.Piece;
+import dev.outrigger.backup.internal.pieces.PieceList;
 import dev.outrigger.backup.internal.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
@@ -106,12 +108,13 @@ final class SharedDamage {
     }
 
     /** Returns a result for each affected backup, unless its stored results have that damage. */
-    List<VerificationResult> unrecorded(WriterName writer) throws IOException {
+    List<VerificationResult> unrecorded(WriterName writer, JobControl control) throws IOException {
         List<VerificationResult> results = new ArrayList<>();
         if (listing.isEmpty() && reasons.isEmpty()) {
             return results;
         }
         series.searchBackups(writer, backup -> {
+            control.throwIfStopped();
             List<DamagedFile> found = findingsOf(backup);
             // The files of a backup that was deleted meanwhile are gone for a good reason.
             if (!found.isEmpty()
@@ -132,16 +135,23 @@ final class SharedDamage {
     }
 
     private List<DamagedFile> findingsOf(Manifest backup) throws IOException {
-        List<DamagedFile> found = new ArrayList<>();
-        for (ManifestShard shard : shardsOf(backup)) {
-            if (listing.isPresent()
-                    || !Collections.disjoint(runs, shard.pieces().orElseThrow().runs())) {
-                findDamage(backup, shard, this::knownDamage)
-                        .ifPresent(reason -> found.add(
-                                DamagedFile.of(shard.file().name(), reason).withShardName(shard.name())));
-            }
-        }
-        return found;
+        List<ManifestShard> suspects = shardsOf(backup).stream()
+                .filter(shard -> listing.isPresent()
+                        || !Collections.disjoint(
+                                runs, shard.pieces().orElseThrow().runs()))
+                .toList();
+        return repository
+                .requests()
+                .atMost(PieceList.MAX_OPEN)
+                .map(suspects, shard -> findingOf(backup, shard))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<DamagedFile> findingOf(Manifest backup, ManifestShard shard) throws IOException {
+        return findDamage(backup, shard, this::knownDamage)
+                .map(reason -> DamagedFile.of(shard.file().name(), reason).withShardName(shard.name()));
     }
 
     private Optional<String> knownDamage(Piece piece) throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.context.SnapshotSpace;
 import dev.outrigger.backup.internal.create.SmallTables.Kind;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.names.SeriesId;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.RequestRounds;
@@ -66,6 +67,66 @@ class OverlappingTablesTest {
         assertThat(host.openSnapshots.max).isLessThanOrEqualTo(kind == Kind.PAUSING ? 1 : 32);
         assertThat(host.openSnapshots.now).isZero();
         assertThat(host.callers).as("threads that take and close snapshots").hasSize(1);
+    }
+
+    @Test
+    void aHostThatPassesOnTheSnapshotsOfDirectoriesIsAskedForOneAtATime() throws Exception {
+        SmallTables host = new SmallTables(Kind.PASSED_ON, 4, 1);
+
+        try (RequestRounds store = RequestRounds.at(host.store)) {
+            assertThat(host.backUp("b1").status()).as("%s", store).isEqualTo("completed");
+        }
+
+        assertThat(host.openSnapshots.max).isOne();
+    }
+
+    @Test
+    void theSearchForDamageReadsTheListsOfABackupAtOnce() throws Exception {
+        SmallTables host = withLostListOfSecondBackup();
+
+        try (RequestRounds store = RequestRounds.at(host.store)) {
+            assertThat(host.backUp("b3").status()).isEqualTo("completed");
+
+            assertThat(store.rounds())
+                    .filteredOn(round ->
+                            round.stream().anyMatch(request -> request.name().matches("shard-.*-b1.*")))
+                    .hasSizeBetween(1, 4);
+        }
+    }
+
+    @Test
+    void aCanceledBackupEndsItsSearchForDamage() throws Exception {
+        SmallTables host = withLostListOfSecondBackup();
+        SeriesId series = TestRepository.repository(host.store)
+                .manifests()
+                .read(new BackupId("b1"))
+                .orElseThrow()
+                .series()
+                .orElseThrow();
+        AtomicBoolean isCanceled = new AtomicBoolean();
+        before(host, (operation, name) -> isCanceled.compareAndSet(false, name.matches("shard-.*-b1.*")));
+        host.control = new RecordingControl() {
+            @Override
+            public synchronized void throwIfStopped() {
+                if (isCanceled.get()) {
+                    throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
+                }
+            }
+        };
+
+        assertThatThrownBy(() -> host.backUp("b3")).isInstanceOf(JobStoppedException.class);
+
+        assertThat(TestRepository.repository(host.store).pieces().isDamaged(series))
+                .isFalse();
+    }
+
+    private static SmallTables withLostListOfSecondBackup() throws Exception {
+        SmallTables host = new SmallTables(Kind.PAUSING, 1, 16);
+        host.isIncremental = true;
+        host.backUp("b1");
+        host.backUp("b2");
+        host.store.delete(host.store.list("shard-0-t100-b2", "", 1).get(0).name());
+        return host;
     }
 
     @Test

@@ -10,6 +10,8 @@ import dev.outrigger.backup.internal.context.Ownership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.ShardThreads;
 import dev.outrigger.backup.internal.host.DetachedSnapshot;
+import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.known.KnownFiles;
 import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.internal.names.WriterName;
@@ -51,6 +53,8 @@ final class SmallTables implements BackupSource {
         TOGETHER,
         /** One by one, as directories are. */
         DETACHED,
+        /** Like those, but through a source of the host, whose next snapshot might be of any kind. */
+        PASSED_ON,
         /** One by one, and the engine is paused until the snapshot is closed. */
         PAUSING
     }
@@ -98,7 +102,7 @@ final class SmallTables implements BackupSource {
                 new WriterName("n1"),
                 "boot",
                 TestLocation.PRODUCT,
-                this,
+                kind == Kind.DETACHED ? new Directories() : this,
                 Throttle.NONE,
                 2,
                 new Compression(1, 2),
@@ -147,7 +151,10 @@ final class SmallTables implements BackupSource {
         callers.add(Thread.currentThread());
         taken.add(table.value());
         openSnapshots.add(1);
-        return Optional.of(kind == Kind.DETACHED ? new Detached(table.value()) : new Snapshot(table.value()));
+        return Optional.of(
+                kind == Kind.DETACHED || kind == Kind.PASSED_ON
+                        ? new Detached(table.value())
+                        : new Snapshot(table.value()));
     }
 
     @Override
@@ -156,6 +163,24 @@ final class SmallTables implements BackupSource {
                 .filter(table -> kind == Kind.TOGETHER)
                 .collect(Collectors.toMap(
                         table -> table, table -> snapshot(table).orElseThrow()));
+    }
+
+    /** Stands for the library's own source. */
+    private final class Directories extends TableLayoutOwner implements BackupSource {
+
+        Directories() {
+            super(TableLayout.of(SmallTables.this));
+        }
+
+        @Override
+        public List<TableName> tables() {
+            return SmallTables.this.tables();
+        }
+
+        @Override
+        public Optional<TableSnapshot> snapshot(TableName table) {
+            return SmallTables.this.snapshot(table);
+        }
     }
 
     private class Snapshot implements TableSnapshot {

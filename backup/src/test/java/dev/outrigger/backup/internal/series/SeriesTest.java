@@ -88,6 +88,43 @@ class SeriesTest {
     }
 
     @Test
+    void aBackupThatMeetsDamageCompletesInANewSeriesEvenIfItsSearchFails() throws Exception {
+        location.backup("b1");
+        location.backup("b2");
+        for (StoredObject piece : pieces()) {
+            location.store.pieces().delete(piece.name());
+        }
+        MemoryStore failing = location.store.newClient();
+        failing.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.READ && PlainNames.of(name).equals("shard-0-users-b1.pieces")) {
+                    throw StoreException.of(new IOException("no answer"));
+                }
+            }
+        });
+
+        location.attempt(failing, "node-1", "b3").run();
+
+        assertThat(manifest("b3").series()).isNotEqualTo(manifest("b2").series());
+        assertThat(location.verify("b3").isFine()).isTrue();
+    }
+
+    @Test
+    void aLateRequestToAMemberTakesTheListingThatItsRepetitionUses() throws Exception {
+        location.backup("b1");
+        try (BaseCache cache = new BaseCache(true)) {
+            FutureTask<SeriesBases> repetition = new FutureTask<>(() -> basesOfNextBackup(cache, location.store));
+
+            SeriesBases late =
+                    basesOfNextBackup(cache, before(Operation.READ, TestLocation.manifestName("b1"), repetition::run));
+
+            assertThat(late.readable())
+                    .isSameAs(repetition.get(0, TimeUnit.SECONDS).readable());
+        }
+    }
+
+    @Test
     void aRequestToAMemberFindsItsBaseWhileAnEarlierOneHangsAtTheSameManifest() throws Exception {
         location.backup("b1", "users");
         location.backup("b2", "empty");
