@@ -25,6 +25,11 @@ final class Backup {
     /** Whether its node has shown no notice at any time while it was made. */
     boolean withoutNotice;
 
+    /** The attempt that has committed it; null for a backup of an earlier release. */
+    Attempt attempt;
+
+    record Attempt(long process, String id) {}
+
     /** The backups at its location that its node's data cannot have made or adopted, until somebody dismisses a notice. */
     final Set<Backup> rivals = new HashSet<>();
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
@@ -61,6 +62,8 @@ record Rules(World world) {
         made.forEach(backup -> Stream.of(maker(backup).volume)
                 .flatMap(volume -> Stream.of(volume.owned, volume.mayOwn, volume.made, volume.madeSinceAdoption))
                 .forEach(known -> known.add(backup)));
+        made.forEach(backup -> backup.attempt = new Backup.Attempt(maker(backup).process, backup.id));
+        world.nodes.forEach(this::noteAttempts);
         world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
         made.forEach(this::checkMade);
         changed.stream().filter(backup -> !backup.exists).forEach(backup -> checkDeleted(backup, before));
@@ -69,6 +72,17 @@ record Rules(World world) {
             node.mayHaveShownNotice = node.showsNotice() || (node.mayHaveShownNotice && node.wasBackingUp);
         }
         return !changed.isEmpty();
+    }
+
+    private void noteAttempts(Node node) {
+        node.unfinishedBackups().stream()
+                .filter(job -> job.state() == TaskState.RUNNING)
+                .map(job -> new Backup.Attempt(
+                        node.process, BackupRequest.decode(job.payload()).id().value()))
+                .forEach(node.volume.begun::add);
+        world.backups.stream()
+                .filter(backup -> node.volume.begun.contains(backup.attempt))
+                .forEach(node.volume.mayOwn::add);
     }
 
     private void noteRestores(Node node) throws IOException {

@@ -31,6 +31,9 @@ final class Volume {
     /** These, and the backups that the rules allow it to adopt. */
     final Set<Backup> mayOwn = new HashSet<>();
 
+    /** The attempts that have run on this data. Their stamps are stored first, so a snapshot has them before the backups exist. */
+    final Set<Backup.Attempt> begun = new HashSet<>();
+
     final Set<Backup> made = new HashSet<>();
     final Set<Backup> dismissed = new HashSet<>();
     final Set<Backup> madeSinceAdoption = new HashSet<>();
@@ -83,7 +86,7 @@ final class Volume {
 
     /** Notes that the data or the state directory is gone. */
     void becomeNew(Instant now) {
-        Stream.of(owned, mayOwn, made, dismissed, madeSinceAdoption).forEach(Set::clear);
+        Stream.of(owned, mayOwn, begun, made, dismissed, madeSinceAdoption).forEach(Set::clear);
         Stream.of(sources, restores, promised).forEach(Map::clear);
         waitsForUntil = now;
         needsRestore = true;
@@ -103,6 +106,7 @@ final class Volume {
         copy.tables.retainAll(tables);
         copy.owned.addAll(owned);
         copy.mayOwn.addAll(mayOwn);
+        copy.begun.addAll(begun);
         copy.made.addAll(made);
         copy.dismissed.addAll(dismissed);
         copy.madeSinceAdoption.addAll(madeSinceAdoption);
