@@ -1,12 +1,12 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.encryption.Encryption;
-import dev.outrigger.backup.internal.encryption.HostIdentities;
-import dev.outrigger.backup.internal.encryption.Identities;
-import dev.outrigger.backup.internal.encryption.Recipients;
-import dev.outrigger.backup.internal.encryption.TypedRecipients;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.HostIdentities;
+import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.base.encryption.TypedRecipients;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.log.Log;

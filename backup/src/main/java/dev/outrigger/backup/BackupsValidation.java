@@ -1,8 +1,8 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.calendar.DurationText;
-import dev.outrigger.backup.internal.retention.RetentionRule;
-import dev.outrigger.backup.internal.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;

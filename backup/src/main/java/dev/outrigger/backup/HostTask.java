@@ -1,13 +1,13 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.cluster.ShardTask;
-import dev.outrigger.backup.internal.jobs.BackupTask;
-import dev.outrigger.backup.internal.jobs.DroppedTableService;
-import dev.outrigger.backup.internal.jobs.GcTask;
-import dev.outrigger.backup.internal.jobs.RehearsalTask;
-import dev.outrigger.backup.internal.jobs.RestoreTask;
-import dev.outrigger.backup.internal.jobs.VerifyTask;
-import dev.outrigger.backup.internal.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.DroppedTableService;
+import dev.outrigger.backup.internal.job.GcTask;
+import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.RestoreTask;
+import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.encryption.HostIdentities;
-import dev.outrigger.backup.internal.encryption.KeyFile;
-import dev.outrigger.backup.internal.encryption.TimedKeyReader;
-import dev.outrigger.backup.internal.encryption.TypedRecipients;
-import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.base.encryption.HostIdentities;
+import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
+import dev.outrigger.backup.internal.base.encryption.TypedRecipients;
+import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.log.Log;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;

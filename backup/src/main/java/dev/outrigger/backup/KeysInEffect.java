@@ -2,11 +2,11 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.KeySources.InFile;
 import dev.outrigger.backup.KeySources.Source;
-import dev.outrigger.backup.internal.encryption.HostIdentities;
-import dev.outrigger.backup.internal.encryption.KeyFile;
-import dev.outrigger.backup.internal.encryption.TimedKeyReader;
-import dev.outrigger.backup.internal.encryption.TypedRecipients;
-import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.base.encryption.HostIdentities;
+import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
+import dev.outrigger.backup.internal.base.encryption.TypedRecipients;
+import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;

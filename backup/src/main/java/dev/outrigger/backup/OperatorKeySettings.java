@@ -1,8 +1,8 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.encryption.HostIdentities;
-import dev.outrigger.backup.internal.encryption.KeyFile;
-import dev.outrigger.backup.internal.encryption.KeySettings;
+import dev.outrigger.backup.internal.base.encryption.HostIdentities;
+import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.base.encryption.KeySettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.retention.BackupPolicies;
-import dev.outrigger.backup.internal.retention.KeepSetting;
-import dev.outrigger.backup.internal.retention.KeepSettings;
+import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.KeepSetting;
+import dev.outrigger.backup.internal.repository.retention.KeepSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
 import dev.outrigger.backup.spi.PlannedTimes;

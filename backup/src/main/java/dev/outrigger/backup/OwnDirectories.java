@@ -1,11 +1,11 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.encryption.KeyFile;
+import dev.outrigger.backup.internal.base.encryption.KeyFile;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.node.JobStores;
-import dev.outrigger.backup.internal.replacement.ReplacementFile;
-import dev.outrigger.backup.internal.replacement.RestoreWait;
-import dev.outrigger.backup.internal.replacement.ToolRestores;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementFile;
+import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.calendar.CronExpression;
-import dev.outrigger.backup.internal.retention.BackupPolicies;
+import dev.outrigger.backup.internal.base.calendar.CronExpression;
+import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.Location;

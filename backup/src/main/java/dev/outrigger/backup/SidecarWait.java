@@ -1,11 +1,11 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.jobs.BackupTask;
-import dev.outrigger.backup.internal.jobs.GcTask;
-import dev.outrigger.backup.internal.jobs.RehearsalTask;
-import dev.outrigger.backup.internal.jobs.VerifyTask;
-import dev.outrigger.backup.internal.schedule.BackupScheduler;
-import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.GcTask;
+import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.log.Log;
 import java.time.Duration;
 import java.util.Set;

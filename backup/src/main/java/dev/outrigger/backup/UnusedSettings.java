@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.context.Safeguards;
+import dev.outrigger.backup.internal.repository.context.Safeguards;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.ops.internal.BackupSettings;

@@ -6,8 +6,8 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.node.JobStores;
-import dev.outrigger.backup.internal.task.TaskQueue;
 import dev.outrigger.task.TaskRequest;
 import java.io.IOException;
 import java.nio.file.Path;

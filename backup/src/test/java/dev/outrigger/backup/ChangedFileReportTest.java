@@ -5,12 +5,12 @@ import static dev.outrigger.backup.TestNode.json;
 import static dev.outrigger.backup.TestNode.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.encryption.Encryption;
-import dev.outrigger.backup.internal.encryption.Identities;
-import dev.outrigger.backup.internal.encryption.Recipients;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
 import dev.outrigger.backup.spi.BackupPolicy;

@@ -7,8 +7,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.cluster.PeerClient;
-import dev.outrigger.backup.internal.cluster.ShardTask;
+import dev.outrigger.backup.internal.node.cluster.PeerClient;
+import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;

@@ -7,8 +7,8 @@ import static dev.outrigger.backup.TestNode.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.json.JsonObject;

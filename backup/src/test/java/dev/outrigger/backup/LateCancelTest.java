@@ -5,7 +5,7 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.restore.RestorePlans;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.internal.context.Outages;
-import dev.outrigger.backup.internal.context.StoreWatch;
-import dev.outrigger.backup.internal.task.TaskCodec;
+import dev.outrigger.backup.internal.job.queue.TaskCodec;
+import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;

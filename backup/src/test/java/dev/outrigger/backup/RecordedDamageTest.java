@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;

@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.internal.pieces.FailedReadException;
+import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;

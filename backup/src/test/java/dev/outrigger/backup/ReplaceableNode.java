@@ -7,8 +7,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.host.ToolRestore;
-import dev.outrigger.backup.internal.manifest.Manifest;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreId;

@@ -3,8 +3,8 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.cluster.PeerClient;
-import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;

@@ -3,8 +3,8 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
-import dev.outrigger.backup.internal.encryption.Identities;
-import dev.outrigger.backup.internal.encryption.Recipients;
+import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.secrets.SecretValue;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.encryption.Encryption;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectStore;

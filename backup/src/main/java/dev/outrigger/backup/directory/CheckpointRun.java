@@ -2,10 +2,10 @@ package dev.outrigger.backup.directory;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.context.CurrentJob;
-import dev.outrigger.backup.internal.context.Interrupts;
-import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.repository.context.CurrentJob;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;

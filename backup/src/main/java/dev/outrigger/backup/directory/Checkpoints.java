@@ -2,9 +2,9 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.backup.internal.context.CurrentJob;
-import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.repository.context.CurrentJob;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import java.nio.file.Files;

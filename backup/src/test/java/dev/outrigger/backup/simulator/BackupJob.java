@@ -1,14 +1,14 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.cluster.ClusterTableBackup;
-import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.create.BackupAttempt;
-import dev.outrigger.backup.internal.create.BackupConflictException;
-import dev.outrigger.backup.internal.create.BackupRequest;
-import dev.outrigger.backup.internal.create.BackupSnapshots;
-import dev.outrigger.backup.internal.create.LocalTableWriter;
-import dev.outrigger.backup.internal.deletion.WriterState;
-import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
+import dev.outrigger.backup.internal.operation.create.BackupAttempt;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.BackupSnapshots;
+import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
+import dev.outrigger.backup.internal.operation.deletion.WriterState;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.context.ShardThreads;
-import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.simulator.Coverage.Event;
 import dev.outrigger.backup.store.MemoryStore.Step;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.retention.CalendarRule;
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.retention.CalendarRule;
 import dev.outrigger.backup.spi.TableName;
 import java.time.DayOfWeek;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package dev.outrigger.backup.simulator;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.names.DataFileName;
-import dev.outrigger.backup.internal.names.MarkerName;
-import dev.outrigger.backup.internal.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.DataFileName;
+import dev.outrigger.backup.internal.format.names.MarkerName;
+import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;

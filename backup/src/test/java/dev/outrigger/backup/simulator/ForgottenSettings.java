@@ -1,11 +1,11 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
-import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.internal.retention.CalendarRule;
-import dev.outrigger.backup.internal.retention.KeepSetting;
-import dev.outrigger.backup.internal.retention.KeepSettings;
-import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.retention.CalendarRule;
+import dev.outrigger.backup.internal.repository.retention.KeepSetting;
+import dev.outrigger.backup.internal.repository.retention.KeepSettings;
+import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
 import java.time.ZoneId;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
-import dev.outrigger.backup.internal.create.BackupReference;
-import dev.outrigger.backup.internal.create.ClearTextGuard;
-import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.operation.create.BackupReference;
+import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.MemoryStore.Step;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Optional;
 import java.util.regex.Matcher;

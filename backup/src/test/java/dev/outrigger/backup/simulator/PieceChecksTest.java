@@ -3,7 +3,7 @@ package dev.outrigger.backup.simulator;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.outrigger.backup.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.manifest.CachingSigner;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.manifest.SigningKey;
+import dev.outrigger.backup.internal.format.manifest.CachingSigner;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import java.util.List;
 
 /** Gives keys to the nodes of one history, and changes them. In a history without encryption it makes no choice. Used by one thread at a time. */

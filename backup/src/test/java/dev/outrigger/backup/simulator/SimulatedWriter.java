@@ -1,9 +1,9 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.names.RuleName;
-import dev.outrigger.backup.internal.names.WriterName;
-import dev.outrigger.backup.internal.retention.CalendarRule;
-import dev.outrigger.backup.internal.retention.RetentionRule;
+import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.retention.CalendarRule;
+import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.KeptPeriods;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static dev.outrigger.backup.internal.host.UnixFile.OWNER;
 import static dev.outrigger.backup.internal.host.UnixFile.SETGID;
 import static dev.outrigger.backup.internal.host.UnixFile.STICKY;
 
-import dev.outrigger.backup.internal.disk.DiskSync;
+import dev.outrigger.backup.internal.base.disk.DiskSync;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.file.internal.DurableFile;

@@ -1,4 +1,7 @@
-/** What the library's own source and target tell the jobs beyond the SPI, and failures of a table whose reason clients may read. */
+/**
+ * The layer through which {@code DirectoryTables} tells jobs more than the SPI can, including failures of a table that clients may read.
+ * Public classes extend {@code StoppedTablesOwner} and {@code TableLayoutOwner}, so these two must keep their names and this package.
+ */
 @NullMarked
 package dev.outrigger.backup.internal.host;
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;

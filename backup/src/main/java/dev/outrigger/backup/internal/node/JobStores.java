@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.replacement.ReplacementFile;
-import dev.outrigger.backup.internal.replacement.ToolRestores;
-import dev.outrigger.backup.internal.restore.FilePlanStore;
-import dev.outrigger.backup.internal.restore.MonitoredPlanStore;
-import dev.outrigger.backup.internal.task.FileTaskStore;
-import dev.outrigger.backup.internal.task.TaskStore;
-import dev.outrigger.backup.internal.task.TaskStoreException;
+import dev.outrigger.backup.internal.job.queue.FileTaskStore;
+import dev.outrigger.backup.internal.job.queue.TaskStore;
+import dev.outrigger.backup.internal.job.queue.TaskStoreException;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementFile;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.internal.operation.restore.FilePlanStore;
+import dev.outrigger.backup.internal.operation.restore.MonitoredPlanStore;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.log.LogQueue;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.encryption.HostIdentities;
-import dev.outrigger.backup.internal.encryption.TypedRecipients;
+import dev.outrigger.backup.internal.base.encryption.HostIdentities;
+import dev.outrigger.backup.internal.base.encryption.TypedRecipients;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;

@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.context.JobOutcome;
-import dev.outrigger.backup.internal.jobs.BackupClaim;
-import dev.outrigger.backup.internal.jobs.JobServices;
-import dev.outrigger.backup.internal.jobs.RestoreTask;
-import dev.outrigger.backup.internal.jobs.TaskControl;
-import dev.outrigger.backup.internal.restore.RestoreJob;
-import dev.outrigger.backup.internal.restore.RestorePlan;
-import dev.outrigger.backup.internal.restore.RestoredTable;
+import dev.outrigger.backup.internal.job.BackupClaim;
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.RestoreTask;
+import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.operation.restore.RestoreJob;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;

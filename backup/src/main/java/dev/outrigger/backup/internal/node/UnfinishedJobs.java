@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.context.ReadableUnits;
-import dev.outrigger.backup.internal.jobs.GcTask;
-import dev.outrigger.backup.internal.jobs.RehearsalTask;
-import dev.outrigger.backup.internal.jobs.VerifyTask;
-import dev.outrigger.backup.internal.schedule.BackupScheduler;
-import dev.outrigger.backup.internal.schedule.ScheduledJob;
-import dev.outrigger.backup.internal.task.TaskQuery;
-import dev.outrigger.backup.internal.task.TaskQueue;
+import dev.outrigger.backup.internal.job.GcTask;
+import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.queue.TaskQuery;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.repository.context.ReadableUnits;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskState;

@@ -1,4 +1,7 @@
-/** What depends on whether a node is on its own, and the state of its jobs on the disk. */
+/**
+ * The top layer: what a running node offers to operators and to other members. This package has the health checks of backups, and the
+ * parts that a single node uses instead of those in {@code cluster}.
+ */
 @NullMarked
 package dev.outrigger.backup.internal.node;
 

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

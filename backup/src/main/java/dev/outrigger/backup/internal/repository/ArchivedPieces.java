@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.context.Interrupts;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.names.PieceName;
-import dev.outrigger.backup.internal.names.SeriesId;
-import dev.outrigger.backup.internal.pieces.PieceList;
-import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.names.PieceName;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;

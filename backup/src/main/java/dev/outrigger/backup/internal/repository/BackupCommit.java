@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Deletion;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestCodec;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Deletion;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.io.IOException;

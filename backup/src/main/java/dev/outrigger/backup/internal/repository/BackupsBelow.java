@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.names.DataFileName;
-import dev.outrigger.backup.internal.names.PieceName;
-import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.DataFileName;
+import dev.outrigger.backup.internal.format.names.PieceName;
+import dev.outrigger.backup.internal.format.names.RepositoryFile;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationNotAllowedException;
 import dev.outrigger.backup.store.ObjectStore;

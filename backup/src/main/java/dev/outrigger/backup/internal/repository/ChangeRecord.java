@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.encryption.Recipients;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.repository;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.ChangeRecordName;
-import dev.outrigger.backup.internal.names.IndexEntry;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.ChangeRecordName;
+import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.List;

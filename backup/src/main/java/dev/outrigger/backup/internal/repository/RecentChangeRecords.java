@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.names.ChangeRecordName;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.format.names.ChangeRecordName;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

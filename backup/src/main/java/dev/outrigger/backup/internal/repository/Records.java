@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
-import dev.outrigger.backup.internal.names.RepositoryFile;
-import dev.outrigger.backup.internal.names.RepositoryFile.BackupRecordName;
-import dev.outrigger.backup.internal.names.RepositoryFile.RecordName;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.RepositoryFile.BackupRecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFile.RecordName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;

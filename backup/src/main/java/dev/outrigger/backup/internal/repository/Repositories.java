@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.context.Retries;
-import dev.outrigger.backup.internal.context.ShardThreads;
-import dev.outrigger.backup.internal.context.StoreWatch;
-import dev.outrigger.backup.internal.encryption.Encryption;
-import dev.outrigger.backup.internal.encryption.Identities;
-import dev.outrigger.backup.internal.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.names.RepositoryFile;
+import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;

@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.archive.ArchiveDestination;
-import dev.outrigger.backup.internal.archive.ArchiveHeader;
-import dev.outrigger.backup.internal.archive.ShardArchiveReader;
-import dev.outrigger.backup.internal.archive.TransferControl;
-import dev.outrigger.backup.internal.archive.tar.CorruptArchiveException;
-import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.manifest.BackupFile;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.pieces.PieceInput;
+import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.format.archive.ShardArchiveReader;
+import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.pieces.PieceInput;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.StoreException;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.context.Interrupts;
-import dev.outrigger.backup.internal.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.concurrent.DaemonThreadPool;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.manifest.LockRecord;
-import dev.outrigger.backup.internal.names.BackupId;
+import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.store.StoredObject;
 import java.util.Optional;
 

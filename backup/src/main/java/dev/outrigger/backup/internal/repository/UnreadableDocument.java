@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.pieces.FailedReadException;
-import dev.outrigger.backup.internal.pieces.StoredFile;
+import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
+import dev.outrigger.backup.internal.repository.pieces.StoredFile;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

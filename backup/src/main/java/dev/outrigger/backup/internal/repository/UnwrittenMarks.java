@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.names.SeriesFile;
-import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.manifest.Sha256;
+import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.store.StoredObject;
 import java.util.HexFormat;
 import java.util.OptionalLong;

@@ -1,4 +1,4 @@
-/** The backups at one open location. Only this package removes files there. */
+/** The layer that reads and writes the files at a location. Start at {@code BackupRepository}, which stands for one open location. */
 @NullMarked
 package dev.outrigger.backup.internal.repository;
 

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
-import dev.outrigger.backup.internal.disk.BlockInputStream;
-import dev.outrigger.backup.internal.disk.UnnamedFiles;
+import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.base.disk.UnnamedFiles;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.file.internal.FileFailures;

@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.backup.internal.task.ManualTaskQueue;
-import dev.outrigger.backup.internal.task.TaskLog;
+import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskLog;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;

@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.DataFileName;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.repository.FileOwners.Owner;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;

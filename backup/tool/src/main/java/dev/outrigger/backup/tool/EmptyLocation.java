@@ -1,14 +1,14 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.catalog.BackupCatalog;
-import dev.outrigger.backup.internal.catalog.BackupEntry;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.DataFileName;
-import dev.outrigger.backup.internal.names.IndexEntry;
-import dev.outrigger.backup.internal.names.KeepRecordName;
-import dev.outrigger.backup.internal.names.RepositoryFile;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.DataFileName;
+import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.KeepRecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableMetadata;
+import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;

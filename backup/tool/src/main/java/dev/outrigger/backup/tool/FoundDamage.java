@@ -1,14 +1,14 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.names.PieceName;
-import dev.outrigger.backup.internal.names.SeriesId;
-import dev.outrigger.backup.internal.pieces.Piece;
-import dev.outrigger.backup.internal.pieces.PieceStore;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.names.PieceName;
+import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.pieces.Piece;
+import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.catalog.BackupCatalog;
-import dev.outrigger.backup.internal.catalog.BackupEntry;
-import dev.outrigger.backup.internal.catalog.EntryStatus;
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Product;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.RepositoryFile;
-import dev.outrigger.backup.internal.names.SeriesId;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import java.io.IOException;

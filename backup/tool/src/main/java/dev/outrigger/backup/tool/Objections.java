@@ -1,11 +1,11 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.manifest.BadManifestException;
-import dev.outrigger.backup.internal.manifest.Stamp.Doubt;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.retention.DroppedTables;
-import dev.outrigger.backup.internal.retention.LastTables;
-import dev.outrigger.backup.internal.retention.Losses;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.retention.DroppedTables;
+import dev.outrigger.backup.internal.repository.retention.LastTables;
+import dev.outrigger.backup.internal.repository.retention.Losses;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.host.DirectorySchema;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.manifest.TableMetadata;
-import dev.outrigger.backup.internal.verify.BackupPart;
-import dev.outrigger.backup.internal.verify.PartReceiver;
+import dev.outrigger.backup.internal.operation.verify.BackupPart;
+import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package dev.outrigger.backup.tool;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;

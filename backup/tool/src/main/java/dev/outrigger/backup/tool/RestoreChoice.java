@@ -1,12 +1,12 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.ChangeRecordName;
-import dev.outrigger.backup.internal.names.VerificationName;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.ChangeRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.text.Sentences;

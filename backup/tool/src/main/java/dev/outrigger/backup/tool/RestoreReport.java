@@ -2,9 +2,9 @@ package dev.outrigger.backup.tool;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
-import dev.outrigger.backup.internal.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.text.Sentences;

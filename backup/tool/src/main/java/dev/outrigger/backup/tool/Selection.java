@@ -1,9 +1,9 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
-import dev.outrigger.backup.internal.manifest.ManifestTable;
-import dev.outrigger.backup.internal.verify.BackupPart;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

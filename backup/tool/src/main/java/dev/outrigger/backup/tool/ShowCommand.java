@@ -1,13 +1,13 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.archive.ArchiveDestination;
-import dev.outrigger.backup.internal.catalog.BackupCatalog;
-import dev.outrigger.backup.internal.catalog.BackupEntry;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.verify.BackupPart;
+import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
-import dev.outrigger.backup.internal.verify.BackupPart;
-import dev.outrigger.backup.internal.verify.PartReceiver;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.catalog.BackupCatalog;
-import dev.outrigger.backup.internal.catalog.EntryStatus;
-import dev.outrigger.backup.internal.manifest.Manifest;
-import dev.outrigger.backup.internal.verify.BackupPart;
-import dev.outrigger.backup.internal.verify.PartReceiver;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
+import dev.outrigger.backup.internal.operation.verify.BackupPart;
+import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;

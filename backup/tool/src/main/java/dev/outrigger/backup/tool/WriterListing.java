@@ -1,15 +1,15 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.DataFileName;
-import dev.outrigger.backup.internal.names.HoldName;
-import dev.outrigger.backup.internal.names.IndexEntry;
-import dev.outrigger.backup.internal.names.InterimName;
-import dev.outrigger.backup.internal.names.RepositoryFile;
-import dev.outrigger.backup.internal.names.VerificationName;
-import dev.outrigger.backup.internal.names.WriterName;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.DataFileName;
+import dev.outrigger.backup.internal.format.names.HoldName;
+import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.InterimName;
+import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.retention.Losses;
+import dev.outrigger.backup.internal.repository.retention.Losses;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.outrigger.backup.internal.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.testing.TestModes;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;

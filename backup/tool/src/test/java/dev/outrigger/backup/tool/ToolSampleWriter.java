@@ -2,7 +2,7 @@ package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.testing.ReleasedSample;
 import java.io.IOException;
 import java.nio.file.Files;

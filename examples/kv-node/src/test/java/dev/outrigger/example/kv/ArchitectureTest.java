@@ -22,7 +22,12 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.outrigger.netty.SidecarStartException;
+import dev.outrigger.testing.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -44,20 +49,19 @@ class ArchitectureTest {
     private static final String TOOL = "dev.outrigger.backup.tool..";
     private static final String EXAMPLES = "dev.outrigger.example..";
 
-    /**
-     * The layers of docs/design/architecture.md. A package belongs to the first layer that names it. If none does, it
-     * belongs to the features in the module backup, and to the model elsewhere.
-     */
+    /** The layers of the architecture page. A package belongs to the first layer that names it, or else to the model. */
     private enum Layer {
         FOUNDATION("concurrent..", "file..", "json..", "log..", "schema..", "secrets..", "settings..", "text.."),
         MODEL("ops.internal.."),
         ROUTES("ops.*.."),
         SERVER("netty.."),
-        BACKUP_STORAGE(
-                "backup.[directory|location|peer|spi|store]..",
-                "backup.internal.[archive|calendar|context|disk|encryption|host|known|manifest|names|pieces|repository|state].."),
-        BACKUP_FEATURES,
-        BACKUP_SERVICE("backup", "backup.internal.[cluster|http|jobs|metrics|node|schedule|task|upkeep].."),
+        BACKUP_BASE("backup.internal.base.."),
+        BACKUP_HOST("backup.internal.host..", "backup.[location|peer|spi|store].."),
+        BACKUP_FORMAT("backup.internal.format.."),
+        BACKUP_REPOSITORY("backup.internal.repository..", "backup.directory.."),
+        BACKUP_OPERATION("backup.internal.operation.."),
+        BACKUP_JOB("backup.internal.job.."),
+        BACKUP_NODE("backup.internal.node..", "backup"),
         TOOL("backup.tool.."),
         EXAMPLES("example..");
 
@@ -72,7 +76,7 @@ class ArchitectureTest {
             return Stream.of(values())
                     .filter(layer -> layer.named.test(type))
                     .findFirst()
-                    .orElse(type.getName().startsWith(ROOT + "backup.") ? BACKUP_FEATURES : MODEL);
+                    .orElse(MODEL);
         }
 
         DescribedPredicate<JavaClass> classes() {
@@ -86,10 +90,14 @@ class ArchitectureTest {
             return switch (this) {
                 case FOUNDATION -> Set.of();
                 case MODEL -> Set.of(FOUNDATION);
-                case ROUTES, BACKUP_STORAGE -> MODEL.andBelow();
+                case ROUTES, BACKUP_BASE -> MODEL.andBelow();
                 case SERVER -> ROUTES.andBelow();
-                case BACKUP_FEATURES -> BACKUP_STORAGE.andBelow();
-                case BACKUP_SERVICE, TOOL -> BACKUP_FEATURES.andBelow();
+                case BACKUP_HOST -> BACKUP_BASE.andBelow();
+                case BACKUP_FORMAT -> BACKUP_HOST.andBelow();
+                case BACKUP_REPOSITORY -> BACKUP_FORMAT.andBelow();
+                case BACKUP_OPERATION -> BACKUP_REPOSITORY.andBelow();
+                case BACKUP_JOB, TOOL -> BACKUP_OPERATION.andBelow();
+                case BACKUP_NODE -> BACKUP_JOB.andBelow();
                 case EXAMPLES -> EnumSet.complementOf(EnumSet.of(TOOL, EXAMPLES));
             };
         }
@@ -113,6 +121,20 @@ class ArchitectureTest {
                     : layers.whereLayer(layer.name()).mayOnlyAccessLayers(below);
         }
         holds(layers.as("a layer uses only the layers below it (docs/design/architecture.md#layers)"));
+    }
+
+    @Test
+    void thePageAndTheFoldersNameTheSameLayers() throws IOException {
+        List<String> inThePage = Files.readAllLines(ProjectFiles.file("docs/design/architecture.md")).stream()
+                .dropWhile(line -> !line.startsWith("| layer |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .map(row -> row.split("\\|")[1].strip().replace(' ', '_').toUpperCase(Locale.ROOT))
+                .toList();
+        assertThat(inThePage).map(Layer::valueOf).containsExactly(Layer.values());
+        assertThat(OURS.stream().filter(type -> type.getName().startsWith(ROOT + "backup.")))
+                .as("each package of the module backup is in one of its layers")
+                .noneMatch(type -> Layer.of(type) == Layer.MODEL);
     }
 
     /**
@@ -184,7 +206,9 @@ class ArchitectureTest {
                 .resideInAPackage(TOOL)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("dev.outrigger.backup.internal.[create|deletion|replacement|restore|series].."));
+                .resideInAnyPackage(
+                        "dev.outrigger.backup.internal.operation.[create|deletion|replacement|restore]..",
+                        "dev.outrigger.backup.internal.repository.series.."));
     }
 
     /** The tool is a program, so the rules for the library do not apply to it. It has this one instead. */
@@ -205,11 +229,11 @@ class ArchitectureTest {
     }
 
     @Test
-    void theFeaturesOfBackupKnowNeitherHttpNorTasks() {
+    void theOperationsOfBackupKnowNeitherHttpNorTasks() {
         holds(noClasses()
-                .that(Layer.BACKUP_FEATURES.classes())
+                .that(Layer.BACKUP_OPERATION.classes())
                 .or()
-                .resideInAnyPackage("dev.outrigger.backup.internal.repository..", "dev.outrigger.backup.spi..")
+                .resideInAnyPackage("dev.outrigger.backup.internal.repository", "dev.outrigger.backup.spi..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(HTTP, OPS, TASK));
@@ -219,7 +243,7 @@ class ArchitectureTest {
     void onlyOneClassCallsOtherMembers() {
         holds(noClasses()
                 .that(arePublished())
-                .and(not(resideInAPackage("dev.outrigger.backup.internal.cluster")))
+                .and(not(resideInAPackage("dev.outrigger.backup.internal.node.cluster")))
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("java\\.net\\.(Http)?URLConnection|java\\.net\\.http\\..*"));
@@ -231,10 +255,10 @@ class ArchitectureTest {
         onlyIn("dev.outrigger.metrics..", "io.prometheus..");
         onlyIn(NETTY, "io.netty..");
         onlyIn("dev.outrigger.log..", "org.slf4j");
-        onlyIn("dev.outrigger.backup.internal.archive.tar", "com.github.luben..");
-        onlyIn("dev.outrigger.backup.internal.archive.tar", "org.apache.commons..");
+        onlyIn("dev.outrigger.backup.internal.format.archive.tar", "com.github.luben..");
+        onlyIn("dev.outrigger.backup.internal.format.archive.tar", "org.apache.commons..");
         onlyIn("dev.outrigger.backup.store.s3", "software.amazon..");
-        onlyIn("dev.outrigger.backup.internal.encryption", "com.exceptionfactory..");
+        onlyIn("dev.outrigger.backup.internal.base.encryption", "com.exceptionfactory..");
     }
 
     /** Any call of a logger can block. The methods of LogThread are called with the current thread as their object. */

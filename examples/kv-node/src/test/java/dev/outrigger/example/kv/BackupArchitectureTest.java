@@ -37,7 +37,7 @@ class BackupArchitectureTest {
         assertThat(callers(call -> call.getTargetOwner().isAssignableTo(STORE.getName()))
                         .filter(outside("tool"))
                         .map(JavaClass::getPackageName))
-                .containsOnly(ROOT + "internal.repository", ROOT + "internal.pieces");
+                .containsOnly(ROOT + "internal.repository", ROOT + "internal.repository.pieces");
     }
 
     @Test
@@ -56,8 +56,9 @@ class BackupArchitectureTest {
     /** The builder and the tool only pass the key on. The list of backups shows a manifest without its signature. */
     @Test
     void onlyTheRepositoryHasTheSigningKey() {
-        assertThat(users(type("internal.manifest.ManifestSigner"))
-                        .filter(outside("internal.repository", "internal.pieces", "internal.manifest"))
+        assertThat(users(type("internal.format.manifest.ManifestSigner"))
+                        .filter(user -> !user.getPackageName().equals(ROOT + "internal.repository"))
+                        .filter(outside("internal.repository.pieces", "internal.format.manifest"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("BackupKeys", "CatalogJson", "OpenLocation");
     }
@@ -76,7 +77,7 @@ class BackupArchitectureTest {
     void onlyOnePackageBuildsFileNames() {
         assertThat(callers(call -> call.getTargetOwner().equals(type("store.ObjectName"))
                                 && call.getName().equals("<init>"))
-                        .filter(outside("internal.names"))
+                        .filter(outside("internal.format.names"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("BackupMarker", "DamagedFile");
     }
@@ -85,21 +86,24 @@ class BackupArchitectureTest {
     @Test
     void noPackageThatDeletesUsesTheCatalog() {
         assertThat(BACKUP.stream()
-                        .filter(outside("internal.catalog").negate())
+                        .filter(outside("internal.operation.catalog").negate())
                         .flatMap(BackupArchitectureTest::users)
-                        .filter(outside("internal.deletion", "internal.retention", "internal.series")
+                        .filter(outside(
+                                        "internal.operation.deletion",
+                                        "internal.repository.retention",
+                                        "internal.repository.series")
                                 .negate()))
                 .isEmpty();
     }
 
     @Test
     void oneClassWritesArchivesAndOneUnpacksThem() {
-        assertThat(users(type("internal.archive.ShardArchiveWriter"))
-                        .filter(outside("internal.archive"))
+        assertThat(users(type("internal.format.archive.ShardArchiveWriter"))
+                        .filter(outside("internal.format.archive"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("ShardBackup");
-        assertThat(users(type("internal.archive.ShardArchiveReader"))
-                        .filter(outside("internal.archive"))
+        assertThat(users(type("internal.format.archive.ShardArchiveReader"))
+                        .filter(outside("internal.format.archive"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("ShardDownload");
     }
@@ -107,15 +111,15 @@ class BackupArchitectureTest {
     @Test
     void onlyTheSetupKnowsWhetherThisIsACluster() {
         Stream<JavaClass> either = BACKUP.stream()
-                .filter(outside("internal.cluster")
+                .filter(outside("internal.node.cluster")
                         .negate()
                         .or(type -> file(type).equals("SingleNode")));
         assertThat(either.flatMap(BackupArchitectureTest::users)
-                        .filter(outside("internal.cluster"))
+                        .filter(outside("internal.node.cluster"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("BackupsBuilder");
         assertThat(users(type("spi.ShardPlacement"))
-                        .filter(outside("internal.cluster"))
+                        .filter(outside("internal.node.cluster"))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("BackupsBuilder");
         assertThat(callers(call -> call.getName().equals("SINGLE_NODE")).map(BackupArchitectureTest::file))
@@ -128,11 +132,11 @@ class BackupArchitectureTest {
     void noPartOfATopologyIsOptionalOrAskedForItsClass() {
         List<JavaClass> parts = Stream.of(
                         "node.Topology",
-                        "create.TableWriter",
-                        "jobs.RestoreService$Coordinator",
-                        "jobs.RehearsalTask$Rehearsal",
-                        "jobs.RestoreTask",
-                        "schedule.BackupScheduler")
+                        "operation.create.TableWriter",
+                        "job.RestoreService$Coordinator",
+                        "job.RehearsalTask$Rehearsal",
+                        "job.RestoreTask",
+                        "job.schedule.BackupScheduler")
                 .map(name -> type("internal." + name))
                 .toList();
         Predicate<JavaClass> isPart = type ->

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.internal.http.JobRoutes;
-import dev.outrigger.backup.internal.metrics.TaskMetrics;
-import dev.outrigger.backup.internal.task.FileTaskStore;
-import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.internal.task.TaskStore;
+import dev.outrigger.backup.internal.job.metrics.TaskMetrics;
+import dev.outrigger.backup.internal.job.queue.FileTaskStore;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskStore;
+import dev.outrigger.backup.internal.node.http.JobRoutes;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.metrics.MetricFamily;

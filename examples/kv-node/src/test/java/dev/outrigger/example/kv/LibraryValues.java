@@ -4,8 +4,8 @@ import static java.util.Map.entry;
 
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.internal.task.TaskQueue;
-import dev.outrigger.backup.internal.task.TaskStore;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskStore;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.PeerAccess;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 final class PausedWriterTest {
 
-    private static final String CREATE = "dev.outrigger.backup.internal.create.";
+    private static final String CREATE = "dev.outrigger.backup.internal.operation.create.";
     private static final String ID = "paused";
     private static final String BACKUP = "{\"backup_id\":\"%s\",\"location\":\"%s\"}";
 

@@ -6,7 +6,7 @@ import dev.outrigger.backup.ManualClock;
 import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
-import dev.outrigger.backup.internal.jobs.TaskControl;
+import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.tool.simulator;
 
-import dev.outrigger.backup.internal.create.BackupRequest;
 import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.tool.Run;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
-import dev.outrigger.backup.internal.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;

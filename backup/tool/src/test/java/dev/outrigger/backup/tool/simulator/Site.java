@@ -1,7 +1,7 @@
 package dev.outrigger.backup.tool.simulator;
 
-import dev.outrigger.backup.internal.names.BackupId;
-import dev.outrigger.backup.internal.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;

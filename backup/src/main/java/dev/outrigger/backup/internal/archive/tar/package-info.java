@@ -1,5 +1,0 @@
-/** A tar compressed with zstd, as a stream that is counted and hashed. Knows nothing of shards. */
-@NullMarked
-package dev.outrigger.backup.internal.archive.tar;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Backups and rehearsals in a cluster: assigns shards to members, and calls other members. */
-@NullMarked
-package dev.outrigger.backup.internal.cluster;
-
-import org.jspecify.annotations.NullMarked;

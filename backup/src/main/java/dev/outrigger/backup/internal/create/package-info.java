@@ -1,7 +1,0 @@
-/**
- * Writes backups. The order of the writes is lock, shards, metadata, manifest, so that a crash at any point leaves no incomplete backup.
- */
-@NullMarked
-package dev.outrigger.backup.internal.create;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package dev.outrigger.backup.internal.format.archive.tar;
+
+import com.github.luben.zstd.RecyclingBufferPool;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Reads a tar compressed with zstd.
+ *
+ * <pre>
+ *   in ─► stored: count, hash ─► decryption ─► frames ─► zstd ─► raw: count ─► tar: headers, files
+ * </pre>
+ *
+ * <p>Any failure is a {@link CorruptArchiveException}, unless the source stream itself has failed. Not thread-safe. Holds native memory
+ * until it is closed.
+ */
+public final class ArchiveInput implements AutoCloseable {
+
+    private final long expectedRawBytes;
+    private final CompressedInput stored;
+    private final ZstdInputStreamNoFinalizer zstd;
+    private final RawInput raw;
+    private final TarEntries entries;
+
+    public ArchiveInput(CompressedInput stored, long expectedRawBytes) throws IOException {
+        this.expectedRawBytes = expectedRawBytes;
+        this.stored = stored;
+        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(stored), RecyclingBufferPool.INSTANCE);
+        raw = new RawInput(zstd, expectedRawBytes);
+        entries = new TarEntries(raw);
+    }
+
+    /** Returns the next entry; empty at the end of the tar. Called after the content of the previous entry was read. */
+    public Optional<TarEntry> next() throws IOException {
+        return decode(() -> Optional.ofNullable(entries.next()));
+    }
+
+    /** Reads a part of an entry's content. Fills the given part of the buffer. */
+    public void readFully(byte[] buffer, int length) throws IOException {
+        int got = decode(() -> raw.readNBytes(buffer, 0, length));
+        if (got < length) {
+            throw new CorruptArchiveException("the archive is cut short within an entry");
+        }
+    }
+
+    /** Reads on after the last entry, where no data may follow. Returns false at the end. */
+    public boolean readTail(byte[] buffer) throws IOException {
+        int got = decode(() -> raw.read(buffer, 0, buffer.length));
+        for (int i = 0; i < got; i++) {
+            if (buffer[i] != 0) {
+                throw new CorruptArchiveException("the archive has data after its end");
+            }
+        }
+        return got > 0;
+    }
+
+    /** Returns how many bytes of the tar were read. */
+    public long rawBytes() {
+        return raw.bytes();
+    }
+
+    /** Compares the lengths and the hash with the expected ones. Called at the end. */
+    public void verify() throws CorruptArchiveException {
+        stored.verify();
+        require("unpacked length", raw.bytes(), expectedRawBytes);
+    }
+
+    static void require(String what, Object found, Object expected) throws CorruptArchiveException {
+        if (!found.equals(expected)) {
+            throw new CorruptArchiveException("the archive has the " + what + " " + found + " instead of " + expected);
+        }
+    }
+
+    private <T> T decode(IoSupplier<T> step) throws IOException {
+        try {
+            return step.get();
+        } catch (CorruptArchiveException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            stored.rethrowFailure();
+            throw new CorruptArchiveException("the archive is malformed or cut short", e);
+        }
+    }
+
+    @FunctionalInterface
+    private interface IoSupplier<T> {
+        T get() throws IOException;
+    }
+
+    /** Releases the native memory. The source stream stays open. */
+    @Override
+    public void close() throws IOException {
+        zstd.close();
+    }
+}

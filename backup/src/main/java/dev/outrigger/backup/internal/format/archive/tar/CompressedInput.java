@@ -1,0 +1,14 @@
+package dev.outrigger.backup.internal.format.archive.tar;
+
+import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import java.io.IOException;
+
+/** The compressed data of a tar, from one file or from pieces. Not thread-safe. */
+public abstract class CompressedInput extends BlockInputStream {
+
+    /** Throws the failure of the store again, if it has failed. The decoders above it hide whose failure it was. */
+    public abstract void rethrowFailure() throws IOException;
+
+    /** Compares length and hash of the stored bytes with the expected ones. Called at the end. */
+    public abstract void verify() throws CorruptArchiveException;
+}

@@ -1,0 +1,80 @@
+package dev.outrigger.backup.internal.format.manifest;
+
+import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.text.Sentences;
+import java.time.DateTimeException;
+
+/**
+ * Thrown if a document of a backup is malformed, or its signature or hash is wrong. The message is for people, and contains no path of this
+ * machine.
+ */
+public final class BadManifestException extends Exception implements ExpectedFailure {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Why a document is refused. Only the first is damage for certain. */
+    public enum Kind {
+        MALFORMED("Put back an intact copy of that file, or use another backup."),
+        /** The reader has a key, and the manifest has no signature. */
+        UNSIGNED(
+                "Only if you are sure that it is older, set backup-accept-unsigned (or the application's code: acceptUnsigned), and restart."
+                        + " The node then accepts forged backups too."),
+        /** The manifest was signed with another key, or was changed. */
+        WRONG_SIGNATURE(
+                "Check backup-signing-key-file, in which a final line break counts too."
+                        + " Add an earlier key with backup-accept-signing-key-file (or the application's code: acceptSigningKey). Either change needs a restart."),
+        /** Only a later version can read the manifest. */
+        NEWER_FORMAT("Upgrade to the version that has made the backup."),
+        /** The store returns other files, but not this one. Its failure has the remedy. */
+        NOT_RETURNED("");
+
+        private final String remedy;
+
+        Kind(String remedy) {
+            this.remedy = remedy;
+        }
+
+        /** Returns the sentences that end the message about a manifest on a node. */
+        public String remedy() {
+            return remedy;
+        }
+    }
+
+    private final Kind kind;
+    private final String finding;
+
+    /** Creates an exception that says what is wrong. */
+    public BadManifestException(String message) {
+        super(message);
+        this.kind = Kind.MALFORMED;
+        this.finding = message;
+    }
+
+    /** Adds the remedy of the kind to the sentences that say what is wrong. */
+    public BadManifestException(Kind kind, String reason) {
+        super(Sentences.join(reason, kind.remedy()));
+        this.kind = kind;
+        this.finding = reason;
+    }
+
+    /** Returns the message without the remedy of the kind, for a caller that knows a better one. */
+    public String finding() {
+        return finding;
+    }
+
+    /** Returns what a decoder has found as a clause, which is never the text of the platform. */
+    static String detail(RuntimeException failure) {
+        if (failure instanceof DateTimeException) {
+            return "a time is malformed";
+        }
+        if (failure instanceof ArithmeticException || failure instanceof NumberFormatException) {
+            return "a number is malformed or too large";
+        }
+        // Records check their components as arguments, but nobody has typed these.
+        return String.valueOf(failure.getMessage()).replaceFirst(" \\(expected: (.*)\\)", "; it must be $1");
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+}

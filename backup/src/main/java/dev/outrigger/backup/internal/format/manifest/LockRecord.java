@@ -1,0 +1,118 @@
+package dev.outrigger.backup.internal.format.manifest;
+
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The lock of a backup that is being written. Names the writer, and every file that may exist. The lock exists from before the first file
+ * until after the manifest. It does not expire: its own node removes it after a restart, or an operator does.
+ *
+ * @param token by which the writer recognizes its own lock
+ * @param nodeId the node of the writer
+ * @param bootId the process or the attempt that writes
+ * @param jobId the job that writes
+ * @param createdAt when the backup was requested
+ * @param sequence the sequence number of the backup, which stays the same in all attempts
+ * @param recipients to which the attempt encrypts, and the complete tables are encrypted
+ * @param series whose pieces the attempt and the complete tables have; empty for a whole backup, and until the series is chosen
+ * @param tables the tables of which files may exist
+ * @param completed the complete tables among them, as in the manifest
+ */
+public record LockRecord(
+        String token,
+        String nodeId,
+        String bootId,
+        String jobId,
+        Instant createdAt,
+        long sequence,
+        Recipients recipients,
+        Optional<SeriesId> series,
+        List<LockedTable> tables,
+        List<ManifestTable> completed) {
+
+    /** Returns a lock without tables. */
+    public static LockRecord of(
+            String token,
+            String nodeId,
+            String bootId,
+            String jobId,
+            Instant createdAt,
+            long sequence,
+            Recipients recipients) {
+        return new LockRecord(
+                token, nodeId, bootId, jobId, createdAt, sequence, recipients, Optional.empty(), List.of(), List.of());
+    }
+
+    /**
+     * Files of a table that may exist: its metadata and some archives. A table has another entry for each attempt at its files.
+     *
+     * @param name of the table
+     * @param shards the ids of its shards. None if they were not known yet: then the metadata lists them, and is written first
+     * @param suffix of the names of the files, as in {@link BackupNames}
+     * @param encrypted whether they are; an earlier attempt may have had other keys
+     * @param pieces whether the shards have lists of pieces; an earlier attempt may have had another policy
+     */
+    public record LockedTable(TableName name, List<Integer> shards, String suffix, boolean encrypted, boolean pieces) {
+
+        public LockedTable withShards(List<Integer> others) {
+            return new LockedTable(name, others, suffix, encrypted, pieces);
+        }
+
+        public BackupNames names(BackupId id) {
+            return new BackupNames(id, suffix, encrypted, pieces);
+        }
+    }
+
+    /** Returns a copy with other tables. */
+    public LockRecord with(Collection<LockedTable> locked, Collection<ManifestTable> written) {
+        return new LockRecord(
+                token,
+                nodeId,
+                bootId,
+                jobId,
+                createdAt,
+                sequence,
+                recipients,
+                series,
+                List.copyOf(locked),
+                List.copyOf(written));
+    }
+
+    /** Returns this lock as another process or attempt takes it over. If that has other recipients, series and complete tables do not count. */
+    public LockRecord takenOverBy(LockRecord fresh) {
+        boolean isSame = recipients.equals(fresh.recipients);
+        return new LockRecord(
+                token,
+                nodeId,
+                fresh.bootId,
+                jobId,
+                createdAt,
+                sequence,
+                fresh.recipients,
+                isSame ? series : Optional.empty(),
+                tables,
+                isSame ? completed : List.of());
+    }
+
+    /** Returns a copy for another series, in which no table counts as complete. */
+    public LockRecord inSeries(Optional<SeriesId> other) {
+        return new LockRecord(token, nodeId, bootId, jobId, createdAt, sequence, recipients, other, tables, List.of());
+    }
+
+    /** Returns the files of one entry, the metadata last. */
+    public static Stream<ObjectName> files(BackupId id, LockedTable table) {
+        BackupNames names = table.names(id);
+        return Stream.concat(
+                table.shards().stream().map(shard -> names.shard(table.name(), shard)),
+                Stream.of(names.metadata(table.name())));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.outrigger.backup.internal.format.manifest;
+
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.RunId;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreCapabilities;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The manifest of a backup: its tables and their files. A backup exists if its manifest exists. A tombstone replaces the manifest of a
+ * deleted backup.
+ *
+ * @param id of the backup
+ * @param timestamp when the backup was requested, with milliseconds
+ * @param origin its writer and retention rule; empty for backups of earlier versions and for tombstones without a backup
+ * @param product that wrote the backup
+ * @param token by which the writer recognizes its own manifest
+ * @param status tells backups from tombstones
+ * @param capabilities of the store
+ * @param location of the backup when it was written
+ * @param tables sorted by name
+ * @param lockedUntil until when the store protects all files at that location, as of the commit; empty if it does not protect one of them
+ * @param deletion of a tombstone, if it records that
+ */
+public record Manifest(
+        BackupId id,
+        Instant timestamp,
+        Optional<BackupOrigin> origin,
+        Product product,
+        String token,
+        ManifestStatus status,
+        StoreCapabilities capabilities,
+        String location,
+        List<ManifestTable> tables,
+        Optional<Instant> lockedUntil,
+        Optional<Deletion> deletion) {
+
+    /** @throws ArithmeticException if the sum of the lengths of the files, or of their contents, overflows */
+    public Manifest {
+        tables = tables.stream()
+                .sorted(Comparator.comparing(ManifestTable::name))
+                .toList();
+        requireNoOverflow(tables.stream().mapToLong(ManifestTable::rawBytes));
+        requireNoOverflow(LongStream.concat(
+                tables.stream().flatMap(ManifestTable::files).mapToLong(BackupFile::bytes),
+                pieces(tables).mapToLong(ShardPieces::bytes)));
+        if (pieces(tables).map(ShardPieces::series).distinct().count() > 1) {
+            throw new IllegalArgumentException("series: several (expected: one for all shards)");
+        }
+    }
+
+    /** Throws if a sum of lengths overflows. The lengths are untrusted input. */
+    private static void requireNoOverflow(LongStream sizes) {
+        long sum = 0;
+        for (PrimitiveIterator.OfLong each = sizes.iterator(); each.hasNext(); ) {
+            sum = Math.addExact(sum, each.nextLong());
+        }
+    }
+
+    /** Returns a copy with another status. */
+    public Manifest withStatus(ManifestStatus other) {
+        return new Manifest(
+                id, timestamp, origin, product, token, other, capabilities, location, tables, lockedUntil, deletion);
+    }
+
+    /** Returns a copy that records another deletion, or none. */
+    public Manifest withDeletion(Optional<Deletion> other) {
+        return new Manifest(
+                id, timestamp, origin, product, token, status, capabilities, location, tables, lockedUntil, other);
+    }
+
+    /** Returns a table by its name, if the manifest has it. */
+    public Optional<ManifestTable> table(TableName name) {
+        return tables.stream().filter(table -> table.name().equals(name)).findFirst();
+    }
+
+    /** Returns the tables that the backup contains, without those that have failed. */
+    public List<ManifestTable> completedTables() {
+        return tables.stream()
+                .filter(table -> table.status() == TableStatus.COMPLETED)
+                .toList();
+    }
+
+    /** Returns to whom all files are encrypted; none for a tombstone without files. */
+    public Recipients recipients() {
+        return files().findFirst().map(BackupFile::recipients).orElse(Recipients.NONE);
+    }
+
+    /** Returns the series of an incremental backup; empty for others, and for a tombstone without files. */
+    public Optional<SeriesId> series() {
+        return pieces(tables).findFirst().map(ShardPieces::series);
+    }
+
+    /** Returns the runs of which the backup has a piece. */
+    public Stream<RunId> runs() {
+        return pieces(tables).flatMap(pieces -> pieces.runs().stream());
+    }
+
+    private static Stream<ShardPieces> pieces(List<ManifestTable> tables) {
+        return tables.stream().flatMap(table -> table.shards().stream()).flatMap(shard -> shard.pieces().stream());
+    }
+
+    /** Returns all files except the manifest. Pieces are not files of a backup, since others share them. */
+    public Stream<BackupFile> files() {
+        return tables.stream().flatMap(ManifestTable::files);
+    }
+
+    /** Returns the total uncompressed length of the archives in bytes. */
+    public long rawBytes() {
+        return tables.stream().mapToLong(ManifestTable::rawBytes).sum();
+    }
+
+    /** Returns the number of shards of all tables. */
+    public int shardCount() {
+        return tables.stream().mapToInt(table -> table.shards().size()).sum();
+    }
+
+    /** Returns how many bytes a restore downloads: files and pieces. */
+    public long sizeBytes() {
+        return fileBytes() + pieces(tables).mapToLong(ShardPieces::bytes).sum();
+    }
+
+    /** Returns how many of them were written for this backup. */
+    public long addedBytes() {
+        return fileBytes() + pieces(tables).mapToLong(ShardPieces::addedBytes).sum();
+    }
+
+    /** Returns the total length of the files in bytes. */
+    public long fileBytes() {
+        return files().mapToLong(BackupFile::bytes).sum();
+    }
+}

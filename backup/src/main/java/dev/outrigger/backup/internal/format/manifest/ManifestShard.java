@@ -1,0 +1,99 @@
+package dev.outrigger.backup.internal.format.manifest;
+
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.shard.internal.ShardNames;
+import java.util.Optional;
+
+/**
+ * A shard in a manifest.
+ *
+ * @param id of the shard
+ * @param name of the shard, if it has one; an invalid name is dropped
+ * @param file the archive of the shard, or its list of pieces
+ * @param rawBytes the uncompressed length of the archive
+ * @param entries the number of files in the archive
+ * @param node the node that wrote the archive
+ * @param pieces present if the backup is incremental
+ */
+public record ManifestShard(
+        int id,
+        Optional<String> name,
+        BackupFile file,
+        long rawBytes,
+        long entries,
+        String node,
+        Optional<ShardPieces> pieces) {
+
+    /** @throws IllegalArgumentException if a number is negative */
+    public ManifestShard {
+        name = name.filter(ShardNames::isValid);
+        if (id < 0 || rawBytes < 0 || entries < 0) {
+            throw new IllegalArgumentException(
+                    "shard: " + id + ", " + rawBytes + " bytes, " + entries + " entries (expected: >= 0)");
+        }
+    }
+
+    /** Returns the shard as messages name it: {@code 7}, or {@code 7 (orders-3)}. */
+    public String describe() {
+        return ShardNames.describe(id, name.orElse(ShardNames.NONE));
+    }
+
+    /** Returns the entry of a shard that was just written. */
+    public static ManifestShard of(
+            ShardDescription shard,
+            ObjectName name,
+            ArchiveSummary archive,
+            Recipients recipients,
+            String node,
+            Optional<ShardPieces> pieces) {
+        BackupFile file = new BackupFile(name, archive.bytes(), new Sha256(archive.sha256()), recipients);
+        return new ManifestShard(shard.id(), shard.name(), file, archive.rawBytes(), archive.entries(), node, pieces);
+    }
+
+    /** Returns how many bytes a restore of the shard downloads. */
+    public long sizeBytes() {
+        return Math.addExact(file.bytes(), pieces.map(ShardPieces::bytes).orElse(0L));
+    }
+
+    /** Returns what a reader must find in the archive. */
+    public ArchiveSummary summary() {
+        return new ArchiveSummary(file.bytes(), file.sha256().hex(), rawBytes, entries);
+    }
+
+    /** Writes the fields, for a manifest, a lock or the result of a member. */
+    public void write(JsonWriter json) {
+        json.field("id", id);
+        name.ifPresent(text -> json.field("name", text));
+        file.write(json);
+        json.field("raw_bytes", rawBytes).field("entries", entries).field("node", node);
+        pieces.ifPresent(known -> known.write(json));
+    }
+
+    /** Reads what {@link #write} has written. Takes only the suffix from the name of the file, so it is always one of this backup and shard. */
+    public static ManifestShard read(
+            JsonObject json, BackupId backup, Recipients recipients, Optional<SeriesId> series, TableName table) {
+        BackupNames names = new BackupNames(backup, recipients, series);
+        int id = Math.toIntExact(json.longValue("id"));
+        ObjectName file = json.optionalString("file")
+                .map(names::withSuffixOf)
+                .orElse(names)
+                .shard(table, id);
+        return new ManifestShard(
+                id,
+                json.optionalString("name"),
+                BackupFile.read(json, file, recipients),
+                json.longValue("raw_bytes"),
+                json.longValue("entries"),
+                json.string("node"),
+                series.map(known -> ShardPieces.read(json, known)));
+    }
+}

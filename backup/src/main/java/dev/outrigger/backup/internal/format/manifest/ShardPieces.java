@@ -1,0 +1,43 @@
+package dev.outrigger.backup.internal.format.manifest;
+
+import dev.outrigger.backup.internal.format.names.RunId;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import java.util.List;
+
+/**
+ * What a manifest says about the pieces of a shard. The list of the shard names each of them.
+ *
+ * @param series of the backup; a document names it once for all its shards
+ * @param runs all that the list names
+ * @param bytes the total length of the pieces, as often as the list names them
+ * @param addedBytes the length of those that were written for this list
+ */
+public record ShardPieces(SeriesId series, List<RunId> runs, long bytes, long addedBytes) {
+
+    /** @throws IllegalArgumentException if there is no run, or the lengths contradict each other */
+    public ShardPieces {
+        runs = List.copyOf(runs);
+        if (runs.isEmpty() || addedBytes < 0 || addedBytes > bytes) {
+            throw new IllegalArgumentException("pieces: " + runs.size() + " piece groups, " + addedBytes + " of "
+                    + bytes + " bytes added (expected: a piece group, and 0 to all bytes)");
+        }
+    }
+
+    void write(JsonWriter json) {
+        json.strings("runs", runs.stream().map(RunId::value).toList())
+                .field("piece_bytes", bytes)
+                .field("added_bytes", addedBytes);
+    }
+
+    static ShardPieces read(JsonObject json, SeriesId series) {
+        return new ShardPieces(
+                series,
+                json.optionalStrings("runs").orElse(List.of()).stream()
+                        .map(RunId::new)
+                        .toList(),
+                json.longValue("piece_bytes"),
+                json.longValue("added_bytes"));
+    }
+}

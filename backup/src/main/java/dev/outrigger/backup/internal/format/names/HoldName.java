@@ -1,0 +1,46 @@
+package dev.outrigger.backup.internal.format.names;
+
+import dev.outrigger.backup.internal.format.names.RepositoryFile.RecordName;
+import dev.outrigger.backup.store.ObjectName;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a retention hold: an object without content, {@code {writer}~hold~{sequence}} or {@code {writer}~hold~{sequence}~{restored}}.
+ * A node has found backups of its writer, up to a sequence number, that its data has not made. Later ones may be empty, so they do not
+ * count as copies of the tables in these.
+ *
+ * @param writer in the form for file names
+ * @param restored the sequence number of the last backup that was begun before the tables were restored; empty until they are
+ */
+public record HoldName(String writer, long sequence, Optional<Long> restored) implements RecordName {
+
+    private static final Pattern PATTERN = Pattern.compile("([^~]+)~hold~([0-9]{12})(?:~([0-9]{12}))?");
+
+    static Optional<HoldName> of(ObjectName name) {
+        Matcher matcher = PATTERN.matcher(name.value());
+        return matcher.matches()
+                ? Optional.of(new HoldName(
+                        matcher.group(1),
+                        Long.parseLong(matcher.group(2)),
+                        Optional.ofNullable(matcher.group(3)).map(Long::valueOf)))
+                : Optional.empty();
+    }
+
+    /** Returns how the names of all holds of a writer begin. */
+    public static String prefix(WriterName writer) {
+        return writer.encoded() + "~hold~";
+    }
+
+    @Override
+    public ObjectName file() {
+        return new ObjectName(writer + "~hold" + digits(sequence)
+                + restored.map(HoldName::digits).orElse(""));
+    }
+
+    private static String digits(long number) {
+        return String.format(Locale.ROOT, "~%012d", number);
+    }
+}

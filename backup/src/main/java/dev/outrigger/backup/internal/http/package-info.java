@@ -1,5 +1,0 @@
-/** The routes of backups, restores and jobs, and the documents of their responses. */
-@NullMarked
-package dev.outrigger.backup.internal.http;
-
-import org.jspecify.annotations.NullMarked;

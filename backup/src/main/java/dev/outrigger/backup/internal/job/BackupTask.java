@@ -1,0 +1,233 @@
+package dev.outrigger.backup.internal.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.operation.create.BackupAttempt;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.operation.create.BackupOutcome;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.BackupSnapshots;
+import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
+import dev.outrigger.backup.internal.operation.create.TableWriter;
+import dev.outrigger.backup.internal.operation.deletion.WriterState;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.JobOutcome;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreCaveat;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskResult;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Makes a backup. A canceled or finally failed backup leaves no files. */
+public final class BackupTask extends JobAttempt {
+
+    public static final String TYPE = "backup";
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final BackupRequest request;
+    private final TableWriter writer;
+    private final WaitingBackups waiting;
+    private final MaintenanceService maintenance;
+    private final Optional<ClearTextGuard> guard;
+    private final Optional<String> whyLate;
+    private final BackupTurn turn;
+
+    /**
+     * @param guard empty if backups in clear are always allowed
+     * @param whyLate empty unless the schedule no longer lets this backup begin
+     */
+    public BackupTask(
+            JobServices services,
+            TaskControl control,
+            TableWriter writer,
+            WaitingBackups waiting,
+            MaintenanceService maintenance,
+            Optional<ClearTextGuard> guard,
+            Optional<String> whyLate) {
+        super(services, control);
+        this.request = BackupRequest.decode(control.task().payload());
+        this.writer = writer;
+        this.waiting = waiting;
+        this.maintenance = maintenance;
+        this.guard = guard;
+        this.whyLate = whyLate;
+        this.turn = new BackupTurn(services, control);
+        control.retryDuring(services.outages());
+    }
+
+    /** Returns the location of a job of this type; empty for other jobs. */
+    public static Optional<Location> locationOf(Task job) {
+        return job.type().equals(TYPE)
+                ? Optional.of(BackupRequest.decode(job.payload()).location())
+                : Optional.empty();
+    }
+
+    @Override
+    protected TaskResult attempt() throws IOException, RejectedRequestException, TaskFailure {
+        SavedOutcome.clear(control);
+        if (whyLate.isPresent() && !control.isCanceled()) {
+            TaskFailure late = TaskFailure.terminal(whyLate.get());
+            cleanUp(late);
+            throw late;
+        }
+        BackupSnapshots snapshots = waiting.resume(control.task().id());
+        BackupOutcome outcome = new RestoreSpace(services, control.task().id()).addWarning(write(snapshots));
+        String document = new String(BackupJson.outcome(outcome, control.task().id(), snapshots.readBytes()), UTF_8);
+        if (outcome.outcome() == JobOutcome.FAILED) {
+            throw failed(SavedOutcome.ended(document), describeFailure(outcome));
+        }
+        LOG.info(
+                "Backup {} at {} has ended: {}",
+                request.id(),
+                request.location(),
+                outcome.outcome().label());
+        services.toolRestores().backedUp();
+        services.filledTables()
+                .look(outcome.tables().stream()
+                        .filter(table -> table.error().isEmpty())
+                        .map(ManifestTable::name)
+                        .toList());
+        services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
+        services.metrics()
+                .recordResult(request.location(), outcome.status(), outcome.lockedUntil(), outcome.increment());
+        JobServices.followUp(
+                request.location(),
+                location -> maintenance.submitAfterBackup(
+                        location, outcome.increment().isPresent()));
+        if (services.policies().at(request.location()).isPresent()) {
+            services.metrics().at(request.location()).recordChange();
+        }
+        return new TaskResult(Optional.of(document));
+    }
+
+    private BackupOutcome write(BackupSnapshots snapshots) throws IOException, RejectedRequestException, TaskFailure {
+        boolean waits = false;
+        Retries.Condition limit = snapshots.space().begin(control.task().id(), control);
+        try (limit;
+                BackupRepository repository = services.repositories().open(request.location(), control)) {
+            BackupAttempt attempt = at(repository);
+            guard.ifPresent(attempt::guardBy);
+            attempt.avoidSeriesOf(job -> maintenance.writerState(job) == WriterState.UNKNOWN);
+            // Holds a lock that routes and health checks need.
+            attempt.stampWith(services.replacement()
+                    .beforeBackup(
+                            repository.retrying(Retries.NONE), request.tables().isEmpty()));
+            BackupOutcome outcome = runInTurn(attempt, snapshots);
+            return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
+                    ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())
+                    : outcome;
+        } catch (BackupConflictException e) {
+            throw failed(SavedOutcome.conflict(), String.valueOf(e.getMessage()));
+        } catch (StoreException e) {
+            // Without memory, the lists of files in the snapshots must go too.
+            waits = !(e.getCause() instanceof OutOfMemoryError) && !isFinal(e);
+            throw e;
+        } finally {
+            if (waits) {
+                waiting.keep(control.task().id(), snapshots);
+            } else {
+                snapshots.close();
+            }
+        }
+    }
+
+    private BackupOutcome runInTurn(BackupAttempt attempt, BackupSnapshots snapshots)
+            throws IOException, BackupConflictException, TaskFailure {
+        attempt.fenceBy(turn);
+        try {
+            return attempt.run(snapshots);
+        } catch (JobStoppedException e) {
+            if (e.reason() != JobStoppedException.Reason.RESTORING) {
+                throw e;
+            }
+            control.yieldIf(() -> false);
+            Optional<String> restore = turn.postpone();
+            if (restore.isPresent() && control.mayWait()) {
+                throw TaskFailure.waiting(
+                        "The backup waits for " + restore.get() + ". It begins by itself after that restore. "
+                                + turn.wayOut(),
+                        e);
+            }
+            snapshots.close();
+            attempt.abort();
+            throw restore.isEmpty()
+                    ? overtaken()
+                    : failed(
+                            "{}",
+                            "The backup has waited longer than maxWait for " + restore.get() + ". " + turn.wayOut()
+                                    + " Then request the backup again.");
+        }
+    }
+
+    /** Only the schedule begins again. An operator would take the new data for that of the time of the request. */
+    private TaskFailure overtaken() {
+        String cause =
+                "The backup was discarded, since its tables may have been restored or lost after it was requested.";
+        if (request.requester() != BackupRequest.Requester.SCHEDULE
+                || services.policies().paused()) {
+            return failed("{}", cause + " To save the present data, request a new backup.");
+        }
+        new BackupService(services, writer).submitAgain(request);
+        control.save(SavedOutcome.begunAgain());
+        return TaskFailure.terminal(cause + " A new job takes its place, so there is nothing to do.");
+    }
+
+    @Override
+    protected void ended() {
+        services.order().release(control.task().id());
+    }
+
+    private BackupAttempt at(BackupRepository repository) throws IOException, RejectedRequestException {
+        return new BackupAttempt(
+                services.backup(),
+                writer,
+                request,
+                repository,
+                services.repositories().capabilities(repository),
+                control.task().id().value(),
+                control);
+    }
+
+    /** Adds the error of the first table, since alerts and the list of jobs show only the error of the job. */
+    private static String describeFailure(BackupOutcome outcome) {
+        return outcome.tables().stream()
+                .flatMap(table -> table.error().stream()
+                        .map(error ->
+                                withTableError("No table could be backed up, beginning with " + table.name(), error)))
+                .findFirst()
+                .orElse(outcome.failure());
+    }
+
+    private TaskFailure failed(String saved, String reason) {
+        control.save(saved);
+        services.metrics().backup().recordEnd(JobOutcome.FAILED, request.requestedAt());
+        return TaskFailure.terminal(reason);
+    }
+
+    @Override
+    protected Optional<TaskResult> cleanUp(Throwable failure) {
+        waiting.resume(control.task().id()).close();
+        if (failure instanceof RejectedRequestException || !control.isCanceled()) {
+            services.metrics().backup().recordEnd(JobOutcome.FAILED, request.requestedAt());
+        }
+        // A rejected attempt cannot use its location, and a stopped one has removed its files itself.
+        if (!(failure instanceof RejectedRequestException || failure instanceof JobStoppedException)) {
+            try (BackupRepository repository = services.repositories().open(request.location())) {
+                at(repository).abort();
+            } catch (IOException | RejectedRequestException | RuntimeException | Error e) {
+                LOG.warn("Some files of backup {} may remain; a cleanup removes them later", request.id(), e);
+                JobServices.followUp(request.location(), maintenance::submitGcLater);
+            }
+        }
+        return Optional.empty();
+    }
+}

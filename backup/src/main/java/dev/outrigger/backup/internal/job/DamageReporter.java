@@ -1,0 +1,58 @@
+package dev.outrigger.backup.internal.job;
+
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.DamageListener;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Logs, counts and stores the damage that restores find. Safe for use by many threads. */
+public final class DamageReporter implements DamageListener {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final BackupContext context;
+    private final Repositories repositories;
+    private final BackupMetrics metrics;
+
+    /** One for each location, since it is held while the store is asked. */
+    private final Map<Location, Object> locks = new ConcurrentHashMap<>();
+
+    public DamageReporter(BackupContext context, Repositories repositories, BackupMetrics metrics) {
+        this.context = context;
+        this.repositories = repositories;
+        this.metrics = metrics;
+    }
+
+    /** Several shards fail at once. One after the other, the later ones find their damage stored. */
+    @Override
+    public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
+        StoreWatch.current().call(() -> {
+            synchronized (locks.computeIfAbsent(location, any -> new Object())) {
+                store(location, backup, file, reason);
+                return true;
+            }
+        });
+    }
+
+    private void store(Location location, BackupId backup, BackupFile file, String reason) {
+        try (BackupRepository repository = repositories.open(location)) {
+            new BackupVerifier(context, repository, JobControl.NONE)
+                    .recordDamage(backup, file.name(), reason)
+                    .forEach(metrics.at(location)::recordDamage);
+        } catch (IOException | RejectedRequestException | RuntimeException e) {
+            LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file.name(), reason, e);
+        }
+    }
+}

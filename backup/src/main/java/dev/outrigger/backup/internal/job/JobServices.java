@@ -1,0 +1,61 @@
+package dev.outrigger.backup.internal.job;
+
+import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
+import dev.outrigger.backup.internal.job.queue.TaskStoreException;
+import dev.outrigger.backup.internal.operation.replacement.FilledTables;
+import dev.outrigger.backup.internal.operation.replacement.Replacement;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.RestoreContext;
+import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * What all jobs of a node, and the requests for them, work with.
+ *
+ * @param hasRate whether the operator has set a rate. Then the speed of other jobs says nothing about that of a restore
+ * @param nanoTime measures how long something takes, whatever the clock shows
+ */
+public record JobServices(
+        BackupContext backup,
+        RestoreContext restore,
+        Repositories repositories,
+        TaskQueue queue,
+        BackupPolicies policies,
+        BackupMetrics metrics,
+        RestoreGate restoreGate,
+        JobOrder order,
+        Replacement replacement,
+        ToolRestores toolRestores,
+        FilledTables filledTables,
+        Outages outages,
+        boolean hasRate,
+        LongSupplier nanoTime) {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    public RestorePlans plans() {
+        return new RestorePlans(restore.plans());
+    }
+
+    public RestoreProtection protection() {
+        return new RestoreProtection(backup, repositories, replacement);
+    }
+
+    /** Records the follow-up of an ended job. Its failure does not change the result of that job; the next start repeats the follow-up. */
+    public static void followUp(Location location, Consumer<Location> next) {
+        try {
+            next.accept(location);
+        } catch (TaskRefusedException | TaskStoreException e) {
+            LOG.warn("The follow-up job at {} could not be recorded", location, e);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.outrigger.backup.internal.job;
+
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.operation.create.BackupReference;
+import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Finds the backups that a node may have its data from, in its replacement note, its jobs and the restores by the backup tool. Safe for use by many threads. */
+public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRestores ofTool, Ownership ownership)
+        implements ClearTextGuard.Predecessors {
+
+    /** Returns the backup of the last restore, unless a backup has completed since. */
+    public static Optional<BackupReference> restored(TaskQueue queue) {
+        Instant backedUp = queue.tasks(BackupTask.TYPE)
+                .filter(job -> job.state() == TaskState.COMPLETED)
+                .map(Task::updatedAt)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        // The note ends after the job has saved its outcome, and before the job has a result.
+        return queue.tasks(RestoreTask.TYPE)
+                .filter(job ->
+                        job.state() != TaskState.FAILED && !job.updatedAt().isBefore(backedUp))
+                .sorted(Comparator.comparing(Task::updatedAt).reversed())
+                .flatMap(
+                        job -> job.result().json().or(() -> SavedOutcome.of(job).document()).stream())
+                .findFirst()
+                .flatMap(outcome -> new TaskResult(Optional.of(outcome)).object())
+                .flatMap(BackupReference::read);
+    }
+
+    @Override
+    public boolean isOfPresentData(Manifest backup) {
+        Ownership.Standing standing =
+                ownership.of(backup.origin().flatMap(BackupOrigin::stamp), backup.timestamp(), false);
+        return standing == Ownership.Standing.OWN || standing == Ownership.Standing.FROZEN;
+    }
+
+    @Override
+    public Optional<BackupReference> restored() {
+        return restored(queue);
+    }
+
+    @Override
+    public Optional<String> encryptedOfTool() {
+        return ofTool.encryptedBackup();
+    }
+
+    @Override
+    public Optional<BackupReference> encryptedInNote(Location location) throws IOException {
+        return search.noteBeforeBackup(location).stream()
+                .flatMap(note -> note.backups().stream())
+                .filter(backup -> backup.recipients().encrypt())
+                .findFirst()
+                .map(backup -> new BackupReference(backup.id().withUse(1), backup.location()));
+    }
+}

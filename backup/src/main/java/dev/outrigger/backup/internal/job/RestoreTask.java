@@ -1,0 +1,233 @@
+package dev.outrigger.backup.internal.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableState;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobOutcome;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An attempt at the job of a restore whose plan is stored. A single node runs the plan in it, and the coordinator of a cluster follows the plan.
+ * Both end here in the same way. The plan is removed after the outcome is recorded, so one of them always exists.
+ */
+public abstract class RestoreTask extends JobAttempt {
+
+    public static final String TYPE = "restore";
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    protected final RestoreId restore;
+    protected final RestorePlans plans;
+    protected final RestoreWarnings warnings;
+
+    /** What this attempt has recorded. The task that it began with does not show it. */
+    private Optional<Ending> recorded = Optional.empty();
+
+    private record Ending(JobOutcome outcome, String document) {}
+
+    protected RestoreTask(JobServices services, TaskControl control) {
+        super(services, control);
+        this.restore = new RestoreId(control.task().payload());
+        this.plans = services.plans();
+        this.warnings = new RestoreWarnings(control);
+    }
+
+    /** Records a job for a restore whose plan is stored. */
+    public static Task enqueue(TaskQueue queue, RestoreId restore) {
+        return queue.enqueue(TaskRequest.of(TYPE, restore.value()));
+    }
+
+    /** Returns the jobs of a restore, the newest first. */
+    public static List<Task> jobs(TaskQueue queue, RestoreId restore) {
+        return queue.tasks(TYPE)
+                .filter(task -> task.payload().equals(restore.value()))
+                .toList();
+    }
+
+    /**
+     * Settles all tables that are not live as failed.
+     *
+     * @param reason for people
+     * @return the plan afterwards; empty if there is none
+     */
+    protected abstract Optional<RestorePlan> abort(String reason) throws IOException, TaskFailure;
+
+    /** Protects the backup from deletion while this attempt runs. */
+    protected final void protect(RestorePlan plan) {
+        services.protection().renew(plan, control.task().id(), control);
+    }
+
+    /** Postpones the job for a backup that was requested before it. If the job may not wait any more, fails its tables and returns. */
+    protected final void waitFor(Optional<BackupClaim> backup) throws IOException, TaskFailure {
+        if (backup.isEmpty()) {
+            return;
+        }
+        BackupClaim claim = backup.get();
+        if (!control.mayWait()) {
+            plans.abort(
+                    restore,
+                    "The restore has waited longer than maxWait for " + claim.describe()
+                            + ". Wait for that job or cancel it, and repeat the request.");
+            return;
+        }
+        if (claim.member().isEmpty()) { // In a cluster, the reconciler ends the pause.
+            JobWakeUp.after(
+                    services.queue(),
+                    control.task().id(),
+                    claim.job(),
+                    job -> job.state().isFinal() || job.cancelRequested());
+        }
+        String reason = describeWait(claim, services.backup());
+        throw TaskFailure.waiting(reason, new IOException(reason));
+    }
+
+    /** Says which backup a restore waits for, and how to end the wait. */
+    static String describeWait(BackupClaim claim, BackupContext node) {
+        return "The restore replaces nothing until " + claim.describe() + " has ended, which was requested before it."
+                + " To restore without that backup, send " + node.request("POST", "/jobs/" + claim.job() + "/cancel")
+                + (claim.member().isPresent() ? " to that member." : ".");
+    }
+
+    /** Records the outcome, and returns it. */
+    protected final TaskResult end(RestorePlan plan, List<RestoredTable> tables) throws IOException, TaskFailure {
+        JobOutcome outcome = outcome(tables);
+        String document = new String(
+                BackupJson.restore(
+                        Optional.of(control.task().id()),
+                        tables,
+                        outcome.label(),
+                        json -> warnings.write(
+                                json.field("backup_id", plan.backup().clientId())
+                                        .field("location", plan.location()))),
+                UTF_8);
+        control.save(SavedOutcome.ended(document));
+        Ending ending = new Ending(outcome, document);
+        recorded = Optional.of(ending);
+        release(plan, tables);
+        return finish(ending);
+    }
+
+    private TaskResult finish(Ending ending) throws TaskFailure {
+        services.metrics().restore().recordEnd(ending.outcome(), control.task().createdAt());
+        return result(ending.document());
+    }
+
+    protected static JobOutcome outcome(List<RestoredTable> tables) {
+        return tables.isEmpty()
+                ? JobOutcome.COMPLETED
+                : JobOutcome.of(tables, table -> table.state() == TableState.FAILED);
+    }
+
+    /** Ends the protection of the backup. Removes the plan last: if the process ends before, the next attempt repeats the rest. */
+    protected void release(RestorePlan plan, List<RestoredTable> tables) throws IOException {
+        services.filledTables()
+                .look(tables.stream()
+                        .filter(RestoredTable::isLive)
+                        .map(RestoredTable::name)
+                        .toList());
+        services.protection().end(plan.location(), plan.backup(), restore, tables);
+        plans.remove(restore);
+    }
+
+    /** A job ends as canceled only if it has changed no table. If the cancellation is too late for one, the job has a result. */
+    @Override
+    protected Optional<TaskResult> cleanUp(Throwable failure) throws IOException, TaskFailure {
+        boolean mustLog = !(failure instanceof JobStoppedException);
+        try {
+            return settle(failure);
+        } catch (TaskFailure e) {
+            if (!mustLog || e.getCause() != null) {
+                throw e;
+            }
+            mustLog = false; // The queue logs a failed job, with its cause.
+            throw TaskFailure.terminal(String.valueOf(e.getMessage()), failure);
+        } finally {
+            if (mustLog) {
+                LOG.warn(
+                        control.isCanceled()
+                                ? "Restore {} failed after it was canceled"
+                                : "Restore {} failed in its last attempt",
+                        restore,
+                        failure);
+            }
+        }
+    }
+
+    private Optional<TaskResult> settle(Throwable failure) throws IOException, TaskFailure {
+        boolean canceled = control.isCanceled();
+        try {
+            Optional<RestorePlan> plan = abort(canceled ? "canceled" : reason(failure));
+            if (plan.isEmpty()) {
+                return Optional.of(savedResult());
+            }
+            List<RestoredTable> tables = plan.get().outcome();
+            if (canceled && tables.stream().noneMatch(RestoredTable::isLive)) {
+                release(plan.get(), tables);
+                throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
+            }
+            return Optional.of(end(plan.get(), tables));
+        } catch (IOException | RuntimeException | Error e) {
+            if (!(e instanceof JobStoppedException) && control.isCanceled()) {
+                throw canceledTooLate(reason(e), e);
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the failure of a canceled restore that cannot be settled. The queue would end it as canceled. */
+    protected static TaskFailure canceledTooLate(String reason, Throwable cause) {
+        return TaskFailure.terminal(
+                Sentences.join("The restore could not be canceled cleanly, so tables may still be restored", reason),
+                cause);
+    }
+
+    private static String reason(Throwable failure) {
+        return failure instanceof IOException io ? describe(io) : describe(failure, "The restore has failed");
+    }
+
+    /**
+     * Returns the recorded outcome. Used if the process ended after the restore but before its task, if a task of an ended restore runs
+     * again, or if the plan store has removed the plan and reported a failure.
+     */
+    protected final TaskResult savedResult() throws TaskFailure {
+        if (recorded.isPresent()) {
+            return finish(recorded.get());
+        }
+        return result(SavedOutcome.of(control.task())
+                .document()
+                .orElseThrow(() -> TaskFailure.terminal(
+                        "The record of this restore's progress is gone or unreadable, so the job cannot continue."
+                                + " Check the tables, and request the restore again.")));
+    }
+
+    private static TaskResult result(String document) throws TaskFailure {
+        TaskResult result = new TaskResult(Optional.of(document));
+        JsonObject outcome = result.object().orElseThrow();
+        if (outcome.string("status").equals(JobOutcome.FAILED.label())) {
+            throw TaskFailure.terminal(withTableError(
+                    "No table was restored",
+                    outcome.objects("tables").stream()
+                            .flatMap(table -> table.optionalString("error").stream())
+                            .findFirst()
+                            .map(error -> error.equals("canceled") ? "The restore was canceled" : error)
+                            .orElse("")));
+        }
+        return result;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.outrigger.backup.internal.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskState;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Data that a job saves in its record in addition to its result and error. Waiting requests and later attempts read it.
+ *
+ * @param isConflict whether the job failed because a name is in use
+ * @param document the outcome of each table, if the job got that far
+ */
+public record SavedOutcome(boolean isConflict, Optional<String> document) {
+
+    private static final SavedOutcome NONE = new SavedOutcome(false, Optional.empty());
+    private static final String CONFLICT = "conflict";
+    private static final String DOCUMENT = "outcome";
+
+    /** Returns the data of a job that failed because a name is in use. */
+    static String conflict() {
+        return new String(JsonWriter.object(json -> json.field(CONFLICT, true)), UTF_8);
+    }
+
+    /** Returns the data of a job that has an outcome for each table. */
+    public static String ended(String document) {
+        return new String(JsonWriter.object(json -> json.encodedField(DOCUMENT, document.getBytes(UTF_8))), UTF_8);
+    }
+
+    /** Returns the data of a backup that has left its work to a new job. */
+    static String begunAgain() {
+        return "{\"begun_again\":true}";
+    }
+
+    /** Tells whether a new job has taken the place of a failed one, so that only the outcome of the new job counts. */
+    public static boolean hasBegunAgain(Task job) {
+        return job.state() == TaskState.FAILED && job.saved().equals(Optional.of(begunAgain()));
+    }
+
+    /** Removes the data of an earlier attempt. */
+    static void clear(TaskControl control) {
+        if (!of(control.task()).equals(NONE)) {
+            control.save("{}");
+        }
+    }
+
+    public static SavedOutcome of(Task task) {
+        try {
+            return task.saved()
+                    .map(saved ->
+                            JsonReader.object(saved.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES, Set.of(DOCUMENT)))
+                    .map(json -> new SavedOutcome(
+                            json.optionalBoolean(CONFLICT).orElse(false), json.optionalString(DOCUMENT)))
+                    .orElse(NONE);
+        } catch (JsonFormatException e) {
+            return NONE; // Saved by another version.
+        }
+    }
+}

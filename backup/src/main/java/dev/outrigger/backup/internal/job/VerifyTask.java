@@ -1,0 +1,146 @@
+package dev.outrigger.backup.internal.job;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
+import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.operation.verify.Scrub;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Verifies one backup, or all at a location. A damaged backup is a result of the task, not a failure. */
+public final class VerifyTask extends MaintenanceTask {
+
+    public static final String TYPE = "verify";
+
+    /** The type of the tasks that verify all backups. */
+    public static final String TYPE_OF_ALL = "scrub";
+
+    /** The result of a job is bounded. The log has the complete list. */
+    private static final int MAX_FINDINGS = 200;
+
+    /** The number of damaged backups that get a warning. The remedy is the same for the others. */
+    private static final int MAX_WARNED = 3;
+
+    private final Consumer<Location> repair;
+
+    /** @param repair called once at the end if there is new damage */
+    public VerifyTask(JobServices services, TaskContext task, Consumer<Location> repair) {
+        super(services, task);
+        this.repair = repair;
+    }
+
+    @Override
+    TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
+        return request instanceof MaintenanceRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
+    }
+
+    private TaskResult verify(BackupId backup, BackupRepository repository)
+            throws IOException, RejectedRequestException {
+        BackupVerifier verifier = new BackupVerifier(context, repository, control);
+        verifier.announceTotal(List.of(backup));
+        BackupVerifier.Verified verified = verifier.verify(backup);
+        record(verified);
+        if (verified.result().decrypted() && !services.hasRate()) { // Otherwise a restore has another speed.
+            control.recordRate(summary, false);
+        }
+        if (verified.newDamage()) {
+            JobServices.followUp(request.location(), repair);
+        }
+        return TaskResult.of(json -> {
+            verified.result().write(json, MAX_FINDINGS);
+            json.field("stored", verified.stored());
+            warn(json, repository, List.of(verified.result()));
+        });
+    }
+
+    private TaskResult verifyAll(BackupRepository repository) throws IOException {
+        List<BackupVerifier.Verified> verified = new ArrayList<>();
+        try {
+            Scrub scrub = new Scrub(context, repository, verified::add, control);
+            Scrub.Result result = runOrResume(scrub);
+            if (!services.hasRate()) {
+                summary.recordRead(result.unpackedBytes(), result.unpackTime(), false);
+            }
+            summary.recordAllVerified(result.damaged(), result.archived());
+            return TaskResult.of(json -> {
+                write(json, result);
+                warn(json, repository, result.damaged());
+            });
+        } finally {
+            // Also after a failure of the store: to the next attempt this damage is not new.
+            verified.forEach(this::record);
+            if (verified.stream().anyMatch(BackupVerifier.Verified::newDamage)) {
+                JobServices.followUp(request.location(), repair);
+            }
+        }
+    }
+
+    /** The first attempt saves when it began. An operator's retry drops that, since files may have been repaired. */
+    private Scrub.Result runOrResume(Scrub scrub) throws IOException {
+        Instant now = context.clock().instant();
+        Optional<String> began = control.task().saved();
+        if (began.isPresent()) {
+            return scrub.resume(Instant.parse(began.get()), now);
+        }
+        control.save(now.toString());
+        return scrub.run();
+    }
+
+    /** The findings of an unreadable backup have their own remedy. */
+    private static void warn(JsonWriter json, BackupRepository repository, List<VerificationResult> results) {
+        List<String> warnings = new ArrayList<>();
+        repository
+                .files()
+                .keyFault()
+                .ifPresent(fault -> warnings.add(
+                        Sentences.join("Nothing was decrypted, since the private keys are unusable", fault)));
+        results.stream()
+                .filter(result -> result.outcome() == Outcome.DAMAGED)
+                .limit(MAX_WARNED)
+                .forEach(result -> warnings.add(ResultWriter.describeDamage(result, repository.location())));
+        if (!warnings.isEmpty()) {
+            json.strings("warnings", warnings);
+        }
+    }
+
+    private void record(BackupVerifier.Verified verified) {
+        summary.recordVerified(verified.result());
+        verified.others().forEach(summary::recordDamage);
+    }
+
+    private static void write(JsonWriter json, Scrub.Result result) {
+        int maxFindings = MAX_FINDINGS / Math.max(1, Math.min(result.damaged().size(), MAX_FINDINGS));
+        json.field("backups", result.backups())
+                .field("fine", result.fine())
+                .field("missing", result.missing())
+                .field("corrupt", result.corrupt())
+                .objects(
+                        "damaged",
+                        result.damaged().stream().limit(MAX_FINDINGS).toList(),
+                        (fields, damaged) -> damaged.write(fields, maxFindings))
+                .field("stored", result.stored());
+        if (!result.decrypted()) {
+            json.field("depth", VerificationResult.STORED);
+        }
+        if (result.hashed() > 0) {
+            json.field("hashed_backups", result.hashed());
+        }
+        if (!result.archived().isEmpty()) {
+            json.strings("archived", BackupJson.ids(result.archived()))
+                    .field("archived_backups", result.archived().size());
+        }
+    }
+}

@@ -1,0 +1,298 @@
+package dev.outrigger.backup.internal.job.metrics;
+
+import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.CompletedRehearsal;
+import dev.outrigger.backup.internal.repository.FileState;
+import dev.outrigger.backup.internal.repository.context.JobOutcome;
+import dev.outrigger.backup.internal.repository.retention.BackupTotals.Group;
+import dev.outrigger.backup.internal.repository.retention.BackupTotals.Total;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.S3Location;
+import dev.outrigger.metrics.Labels;
+import dev.outrigger.metrics.MetricFamily;
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.metrics.MetricsSource;
+import dev.outrigger.task.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Metrics of backups and restores. Safe for use by many threads. */
+public final class BackupMetrics {
+
+    private static final double MILLIS = 1_000;
+
+    private final Instant startedAt;
+    private final TransferMetrics backup;
+    private final TransferMetrics restore;
+    private final LongAdder skippedBytes = new LongAdder();
+    private final LongAdder abortedUploads = new LongAdder();
+
+    private final LongAdder failedRehearsals = new LongAdder();
+    private final Map<Location, LocationSummary> locations = new ConcurrentHashMap<>();
+
+    /** By location. Only that of a policy has incremental backups, so there are few. */
+    private final Map<String, Increment> lastIncrements = new ConcurrentSkipListMap<>();
+
+    /** Of the last completed backup in a bucket. */
+    private volatile Optional<Instant> lockedUntil = Optional.empty();
+
+    public BackupMetrics(InstantSource clock) {
+        this.startedAt = clock.instant();
+        this.backup = new TransferMetrics(clock);
+        this.restore = new TransferMetrics(clock);
+    }
+
+    public TransferMetrics backup() {
+        return backup;
+    }
+
+    public TransferMetrics restore() {
+        return restore;
+    }
+
+    public LocationSummary at(Location location) {
+        return locations.computeIfAbsent(location, any -> new LocationSummary());
+    }
+
+    public void recordSkipped(long bytes) {
+        skippedBytes.add(bytes);
+    }
+
+    public void recordFailedRehearsal() {
+        failedRehearsals.increment();
+    }
+
+    /** Reads the recorded jobs of earlier processes, so that the time of the last backup is known after a restart. */
+    public void readHistory(Stream<Task> backups, Stream<Task> restores) {
+        backup.readHistory(backups);
+        restore.readHistory(restores);
+    }
+
+    /** Records until when a backup is locked, and what it has added. Only completed backups count. */
+    public void recordResult(Location location, String status, Optional<Instant> until, Optional<Increment> increment) {
+        if (!status.equals(JobOutcome.COMPLETED.label())) {
+            return;
+        }
+        increment.ifPresent(last -> lastIncrements.put(location.toString(), last));
+        // A directory cannot lock, so a backup there hides nothing that is known of a bucket.
+        if (location instanceof S3Location) {
+            lockedUntil = until;
+        }
+    }
+
+    /** Records until when the completed backups of earlier processes are locked, and what they have added. */
+    public void readResults(Stream<Task> backups, Function<Task, Optional<Location>> locationOf) {
+        backup.readResults(
+                backups,
+                (job, result) -> recordResult(
+                        locationOf.apply(job).orElseThrow(),
+                        result.string("status"),
+                        result.optionalString("locked_until").map(Instant::parse),
+                        Increment.read(result)));
+    }
+
+    public void recordAbortedUploads(long uploads) {
+        abortedUploads.add(uploads);
+    }
+
+    /** Returns the backups of each writer and rule at all locations. */
+    private List<Map.Entry<Group, Total>> groupTotals() {
+        Map<Group, Total> sums =
+                new TreeMap<>(Comparator.comparing(Group::writer).thenComparing(Group::rule));
+        summaries()
+                .forEach(summary -> summary.totals().forEach((group, total) -> sums.merge(group, total, Total::plus)));
+        return List.copyOf(sums.entrySet());
+    }
+
+    private static Labels labels(Map.Entry<Group, Total> group) {
+        return Labels.of(
+                "writer", group.getKey().writer(), "rule", group.getKey().rule());
+    }
+
+    /** Describes the last backup for people. Without the record of a job, it tells what else the node knows of backups. */
+    public String lastBackup(WriterName writer, boolean restoredByTool) {
+        String good = backup.lastSuccess()
+                .map(age -> "the last backup recorded on this node was completed " + ago(age))
+                .or(() -> describeStored(writer))
+                .orElse(
+                        restoredByTool
+                                ? "the backup tool has restored a backup, and this node knows no newer one"
+                                : "no completed backup is recorded on this node");
+        long damaged = damaged().count();
+        return good + (damaged > 0 ? "; damaged backups: " + damaged : "");
+    }
+
+    private Optional<String> describeStored(WriterName writer) {
+        return groupTotals().stream()
+                .filter(group -> group.getKey().writer().equals(writer.value()))
+                .map(group -> group.getValue().backups())
+                .reduce(Long::sum)
+                .map(count -> "the last cleanup found " + count + (count == 1 ? " backup" : " backups")
+                        + " of this node's writer");
+    }
+
+    private static String ago(Duration age) {
+        if (age.toHours() == 0) {
+            return Math.max(0, age.toMinutes()) + " min ago";
+        }
+        return age.isNegative() ? "in the future: a clock is or was wrong" : age.toHours() + " h ago";
+    }
+
+    /**
+     * Returns the metrics of backups and restores, whose names begin with a prefix.
+     *
+     * @param latestFailure creates the metric of the latest backup from its name
+     * @param expectedRuns creates the metric of the schedules from its name
+     */
+    public MetricsSource metrics(
+            String prefix,
+            WriterName writer,
+            Function<String, MetricFamily> latestFailure,
+            Function<String, MetricFamily> expectedRuns) {
+        List<MetricFamily> families = new ArrayList<>(backup.families(
+                prefix + "_backup", "backups", "Bytes that backups have read, before compression, changed or not."));
+        families.add(MetricFamily.counter(
+                prefix + "_backup_skipped_bytes_total",
+                "Bytes of immutable files that backups have not read again.",
+                skippedBytes::sum));
+        families.addAll(restore.families(prefix + "_restore", "restores", "Bytes transferred by restores."));
+        families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
+        families.add(expectedRuns.apply(prefix + "_backup_expected_timestamp_seconds"));
+        families.add(writerStart(prefix, writer));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_shards",
+                "Backup files that were missing or corrupt when they were last read.",
+                () -> List.of(FileState.values()),
+                state -> Labels.of("state", state.label()),
+                state -> damaged()
+                        .mapToLong(files -> state == FileState.MISSING ? files.missing() : files.corrupt())
+                        .sum()));
+        families.add(MetricFamily.gauge(
+                prefix + "_backup_locked_until_timestamp_seconds",
+                "Time until which Object Lock protects the last completed backup in a bucket; 0 if it does not, or this node knows none.",
+                () -> lockedUntil.map(Instant::getEpochSecond).orElse(0L)));
+        families.addAll(rehearsalFamilies(prefix + "_backup"));
+        families.add(MetricFamily.counter(
+                prefix + "_backup_aborted_uploads_total",
+                "Incomplete uploads that were removed.",
+                abortedUploads::sum));
+        families.add(MetricFamily.gauge(
+                prefix + "_backup_orphans",
+                "Backup files that belong to no backup, as of the last cleanup.",
+                () -> summaries().mapToLong(LocationSummary::orphans).sum()));
+        families.add(MetricFamily.gauge(
+                prefix + "_backup_oldest_restore_seconds",
+                "Age of the oldest restore of any node that still uses a backup, as of the last cleanup.",
+                () -> summaries()
+                        .mapToLong(summary -> summary.longestRestore().toSeconds())
+                        .max()
+                        .orElse(0)));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_stored",
+                "Backups at the locations of this node, as of its last cleanup.",
+                this::groupTotals,
+                BackupMetrics::labels,
+                group -> group.getValue().backups()));
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_stored_bytes",
+                "Size of the backups at the locations of this node without their pieces, as of its last cleanup.",
+                this::groupTotals,
+                BackupMetrics::labels,
+                group -> group.getValue().bytes()));
+        families.addAll(incrementalFamilies(prefix));
+        return MetricsSource.of("backup", families);
+    }
+
+    private MetricFamily writerStart(String prefix, WriterName writer) {
+        return MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_writer_start_timestamp_seconds",
+                "Time at which this node has started, with the name of its writer.",
+                () -> List.of(writer),
+                name -> Labels.of("writer", name.value()),
+                name -> startedAt.getEpochSecond());
+    }
+
+    private List<MetricFamily> incrementalFamilies(String prefix) {
+        List<MetricFamily> families = new ArrayList<>();
+        families.add(MetricFamily.ofEach(
+                MetricType.GAUGE,
+                prefix + "_backup_piece_bytes",
+                "Size of the pieces of incremental backups at the locations of this node, as of its last count.",
+                () -> summaries().flatMap(summary -> summary.pieceBytes().stream()).reduce(Long::sum).stream()
+                        .toList(),
+                bytes -> Labels.none(),
+                bytes -> bytes));
+        families.add(ofLastIncrements(
+                prefix + "_backup_last_incremental_added_bytes",
+                "Bytes that the last completed incremental backup at a location has written.",
+                Increment::addedBytes));
+        families.add(ofLastIncrements(
+                prefix + "_backup_last_incremental_size_bytes",
+                "Bytes that a restore of the last completed incremental backup at a location downloads.",
+                Increment::sizeBytes));
+        return families;
+    }
+
+    private MetricFamily ofLastIncrements(String name, String help, ToLongFunction<Increment> bytes) {
+        return MetricFamily.ofEach(
+                MetricType.GAUGE,
+                name,
+                help,
+                () -> List.copyOf(lastIncrements.entrySet()),
+                last -> Labels.of("location", last.getKey()),
+                last -> bytes.applyAsLong(last.getValue()));
+    }
+
+    private List<MetricFamily> rehearsalFamilies(String prefix) {
+        return List.of(
+                MetricFamily.gauge(
+                        prefix + "_proven_timestamp_seconds",
+                        "Time of the last successful test restore; 0 if there was none.",
+                        () -> ofLastRehearsal(last -> last.provenAt().toEpochMilli())),
+                MetricFamily.gauge(
+                        prefix + "_proven_duration_seconds",
+                        "Duration of the last successful test restore: the recovery time.",
+                        () -> ofLastRehearsal(last -> last.duration().toMillis())),
+                MetricFamily.gauge(
+                        prefix + "_proven_data_timestamp_seconds",
+                        "Start time of the backup in the last successful test restore: the recovery point.",
+                        () -> ofLastRehearsal(last -> last.dataTime().toEpochMilli())),
+                MetricFamily.counter(prefix + "_prove_failures_total", "Failed test restores.", failedRehearsals::sum));
+    }
+
+    /** Returns a time or a duration of the last rehearsal, in seconds; 0 if there was none. */
+    private double ofLastRehearsal(ToLongFunction<CompletedRehearsal> millis) {
+        return summaries()
+                .flatMap(summary -> summary.rehearsal().stream())
+                .max(Comparator.comparing(CompletedRehearsal::provenAt))
+                .map(last -> millis.applyAsLong(last) / MILLIS)
+                .orElse(0.0);
+    }
+
+    /** Returns the counts of each damaged backup. */
+    private Stream<LocationSummary.FileCounts> damaged() {
+        return summaries().flatMap(summary -> summary.damaged().stream());
+    }
+
+    private Stream<LocationSummary> summaries() {
+        return locations.values().stream();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.outrigger.backup.internal.job.metrics;
+
+import dev.outrigger.backup.internal.repository.context.JobOutcome;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.log.Log;
+import dev.outrigger.metrics.Labels;
+import dev.outrigger.metrics.MetricFamily;
+import dev.outrigger.metrics.MetricType;
+import dev.outrigger.task.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Metrics of backups or of restores since the start of the process. Safe for use by many threads. */
+public final class TransferMetrics {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private static final double MILLIS = 1_000;
+    private static final long NEVER = 0;
+
+    private final InstantSource clock;
+    private final LongAdder bytes = new LongAdder();
+    private final Map<JobOutcome, Long> ended = new ConcurrentHashMap<>();
+    private final AtomicLong lastSuccessMillis = new AtomicLong(NEVER);
+    private final AtomicLong lastDurationMillis = new AtomicLong();
+
+    TransferMetrics(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    public void transferred(long more) {
+        bytes.add(more);
+    }
+
+    /** Records the end of a job. */
+    public void recordEnd(JobOutcome outcome, Instant requestedAt) {
+        ended.merge(outcome, 1L, Long::sum);
+        updateLast(outcome.label(), requestedAt, clock.instant());
+    }
+
+    /** Reads the jobs of earlier processes, which are not counted. */
+    void readHistory(Stream<Task> jobs) {
+        readResults(jobs, (job, result) -> updateLast(result.string("status"), job.createdAt(), endOf(job)));
+    }
+
+    /** Passes on the results of jobs, in the order in which these have ended. */
+    void readResults(Stream<Task> jobs, BiConsumer<Task, JsonObject> reader) {
+        // The last one counts. A time in the future comes from a clock that was wrong once, and must not be it.
+        Instant now = clock.instant();
+        jobs.filter(job -> job.result().json().isPresent())
+                .sorted(Comparator.comparing((Task job) -> !endOf(job).isAfter(now))
+                        .thenComparing(TransferMetrics::endOf))
+                .forEach(job -> {
+                    try {
+                        reader.accept(job, job.result().object().orElseThrow());
+                    } catch (RuntimeException e) {
+                        LOG.warn("The result of {} cannot be read", job, e);
+                    }
+                });
+    }
+
+    private static Instant endOf(Task job) {
+        return job.finishedAt().orElse(job.updatedAt());
+    }
+
+    private void updateLast(String status, Instant requestedAt, Instant at) {
+        if (status.equals(JobOutcome.COMPLETED.label())) {
+            lastSuccessMillis.set(at.toEpochMilli());
+            lastDurationMillis.set(Math.max(0, at.toEpochMilli() - requestedAt.toEpochMilli()));
+        }
+    }
+
+    /** Returns how long ago the last job succeeded. */
+    Optional<Duration> lastSuccess() {
+        long millis = lastSuccessMillis.get();
+        return millis == NEVER
+                ? Optional.empty()
+                : Optional.of(Duration.between(Instant.ofEpochMilli(millis), clock.instant()));
+    }
+
+    /** A time in the future comes from a clock that was wrong. It counts as none, or it would hide that later backups fail. */
+    private double lastSuccessSeconds() {
+        long millis = lastSuccessMillis.get();
+        return millis > clock.millis() ? NEVER : millis / MILLIS;
+    }
+
+    /**
+     * Returns the metric families.
+     *
+     * @param prefix of the metric names, such as {@code outrigger_backup}
+     * @param what describes the jobs, such as {@code backups}
+     * @param bytesHelp says which bytes they count
+     */
+    List<MetricFamily> families(String prefix, String what, String bytesHelp) {
+        return List.of(
+                MetricFamily.counter(prefix + "_bytes_total", bytesHelp, bytes::sum),
+                MetricFamily.ofEach(
+                        MetricType.COUNTER,
+                        prefix + "_ended_total",
+                        "Ended " + what + ", by status.",
+                        () -> List.of(JobOutcome.values()),
+                        outcome -> Labels.of("status", outcome.label()),
+                        outcome -> ended.getOrDefault(outcome, 0L)),
+                MetricFamily.gauge(
+                        prefix + "_last_success_timestamp_seconds",
+                        "End time of the latest of the completed " + what + "; 0 if this node knows none.",
+                        this::lastSuccessSeconds),
+                MetricFamily.gauge(
+                        prefix + "_last_duration_seconds",
+                        "Duration of the latest of the completed " + what + ", from request to end.",
+                        () -> lastDurationMillis.get() / MILLIS));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.backup.internal.base.state.DocumentStore;
+import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
+import dev.outrigger.backup.store.file.DiskErrors;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.text.IoCause;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stores tasks in a local directory, for one process at a time: each as a file {@code {id}.json} that {@link TaskCodec} writes. {@link
+ * DocumentStore} describes the other files and what remains after a crash.
+ *
+ * <p>Safe for use by any thread. A change takes as long as a forced write to the disk.
+ */
+public final class FileTaskStore implements TaskStore {
+
+    private static final DocumentStore.Format<Task> FORMAT =
+            new DocumentStore.Format<>("task store", ".json", Task::version, TaskCodec::encode, FileTaskStore::decode);
+
+    private final Path directory;
+    private final DocumentStore<Task> tasks;
+
+    private FileTaskStore(Path directory, DocumentStore<Task> tasks) {
+        this.directory = directory;
+        this.tasks = tasks;
+    }
+
+    /**
+     * Opens the store in a directory and reads its tasks. Creates the directory if it does not exist.
+     *
+     * @throws TaskStoreException if another process uses it ({@link Reason#LOCKED}), or it cannot be read or written
+     */
+    public static FileTaskStore open(Path directory) {
+        try {
+            return new FileTaskStore(directory, DocumentStore.open(directory, FORMAT));
+        } catch (DocumentStore.LockedException e) {
+            throw new TaskStoreException(Reason.LOCKED, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new TaskStoreException(
+                    Reason.UNREADABLE, IoCause.of(e).explain("Cannot open the records of jobs in " + directory), e);
+        }
+    }
+
+    private static Task decode(String id, byte[] content) {
+        Task task = TaskCodec.decode(content);
+        if (!task.id().value().equals(id)) {
+            throw new IllegalArgumentException("task record: its id is not the name of its file");
+        }
+        return task;
+    }
+
+    @Override
+    public List<Task> load() {
+        return access(Reason.UNREADABLE, tasks::list);
+    }
+
+    @Override
+    public Optional<Task> find(TaskId id) {
+        return access(Reason.UNREADABLE, () -> tasks.find(id.value()));
+    }
+
+    @Override
+    public boolean put(Task task) {
+        return access(Reason.NOT_WRITTEN, () -> tasks.put(task.id().value(), task));
+    }
+
+    /** Removes a task. It may be there again after a crash of the machine: it is finished, and the queue removes it again. */
+    @Override
+    public boolean remove(Task task) {
+        return access(Reason.NOT_WRITTEN, () -> tasks.remove(task.id().value(), task.version()));
+    }
+
+    @FunctionalInterface
+    private interface Access<T> {
+        T run() throws IOException;
+    }
+
+    private <T> T access(Reason reason, Access<T> access) {
+        try {
+            return access.run();
+        } catch (IOException e) {
+            String message = tasks.isClosed()
+                    ? TaskQueue.CLOSED
+                    : IoCause.of(e).explain("Cannot use the records of jobs in " + directory);
+            throw new TaskStoreException(reasonOf(e, reason), message, e);
+        }
+    }
+
+    private Reason reasonOf(IOException e, Reason otherwise) {
+        if (tasks.isClosed()) {
+            return Reason.CLOSED;
+        }
+        return otherwise == Reason.NOT_WRITTEN && DiskErrors.isFull(e, directory) ? Reason.FULL : otherwise;
+    }
+
+    @Override
+    public long unreadable() {
+        return tasks.unreadable();
+    }
+
+    @Override
+    public void close() {
+        tasks.close();
+    }
+}

@@ -1,0 +1,290 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskCanceledException;
+import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskLease;
+import dev.outrigger.task.TaskLeaseLostException;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskQueueClosingException;
+import dev.outrigger.task.TaskState;
+import dev.outrigger.task.internal.BoundedText;
+import dev.outrigger.text.Excerpt;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * One attempt at a task: the context of its handler, and its progress. Each write checks with the fencing token that this worker still
+ * has the task. Safe for use by any thread.
+ */
+final class TaskAttempt implements TaskContext {
+
+    private static final Log LOG = Log.of("outrigger.task");
+
+    private static final int MAX_LINE_CHARS = 500;
+
+    private final TaskIndex index;
+    private final Task task;
+    private final boolean mayWait;
+    private final StoreWatch watch;
+    private final Runnable wake;
+    private final Object waitLock = new Object();
+
+    /** Written under the wait lock. */
+    private volatile WaitPhase waitsFor = WaitPhase.NONE;
+
+    private volatile boolean hasStalled;
+
+    private volatile TaskProgress progress;
+
+    /** Why the handler must stop. The first reason stays, but a lost lease replaces it. Written under the lock of this. */
+    private volatile StopReason stopReason = StopReason.NONE;
+
+    /** Whether the handler has cleaned up, or does so now. */
+    private volatile boolean cancelSeen;
+
+    private volatile Optional<String> saved;
+
+    /** The progress that was published last. Used by the timer, and by the worker after the handler has ended. */
+    private volatile TaskProgress publishedProgress;
+
+    private volatile Instant recordedAt;
+
+    private volatile boolean ended;
+
+    private enum StopReason {
+        NONE,
+        CANCELED,
+        CLOSING,
+        LEASE_LOST
+    }
+
+    /**
+     * @param task the task as the worker claimed it
+     * @param wake requests a tick
+     */
+    TaskAttempt(TaskIndex index, Task task, TaskTypes.Entry type, Runnable wake) {
+        this.wake = wake;
+        this.index = index;
+        this.mayWait =
+                Backoff.totalWait(task.waits() + 1).compareTo(type.options().maxWait()) <= 0;
+        this.task = task;
+        this.cancelSeen = task.cancelRequested();
+        this.progress = task.progress();
+        this.publishedProgress = task.progress();
+        this.saved = task.saved();
+        this.recordedAt = task.updatedAt();
+        this.watch = new StoreWatch(index.dueTimes()::nanoTime, type.slot(), this::recordWait);
+    }
+
+    @Override
+    public Task task() {
+        return task;
+    }
+
+    @Override
+    public Optional<String> saved() {
+        requireLease();
+        return saved;
+    }
+
+    @Override
+    public void save(String text) {
+        BoundedText.require("saved text", text, MAX_SAVED_BYTES);
+        requireLease();
+        Instant now = index.clock().instant();
+        if (update(current -> TaskTransitions.saved(current, text, waitsFor.addTo(progress), now))
+                .isEmpty()) {
+            throw new TaskLeaseLostException(task.id());
+        }
+        saved = Optional.of(text);
+        recordedAt = now;
+    }
+
+    @Override
+    public void progress(TaskProgress newProgress) {
+        requireLease();
+        progress = newProgress;
+    }
+
+    @Override
+    public void log(String line) {
+        requireLease();
+        index.eventLogs().publishLine(currentTask(), index.clock().instant(), Excerpt.of(line, MAX_LINE_CHARS));
+    }
+
+    @Override
+    public void throwIfStopping() {
+        switch (stopReason) {
+            case NONE -> {
+                // Continue.
+            }
+            case CANCELED -> {
+                cancelSeen = true;
+                throw new TaskCanceledException(task.id());
+            }
+            case CLOSING -> throw new TaskQueueClosingException(task.id());
+            case LEASE_LOST -> throw new TaskLeaseLostException(task.id());
+        }
+    }
+
+    @Override
+    public boolean mayWait() {
+        return mayWait;
+    }
+
+    @Override
+    public boolean isStopping() {
+        return stopReason != StopReason.NONE;
+    }
+
+    private void requireLease() {
+        if (isLeaseLost()) {
+            throw new TaskLeaseLostException(task.id());
+        }
+    }
+
+    /** Asks the handler to stop because the task is canceled. */
+    void cancel() {
+        stop(StopReason.CANCELED);
+    }
+
+    /** Asks the handler to stop because the queue is closing. */
+    void shutdown() {
+        stop(StopReason.CLOSING);
+    }
+
+    private synchronized void stop(StopReason reason) {
+        if (stopReason == StopReason.NONE) {
+            stopReason = reason;
+        }
+    }
+
+    /** Takes the task from the handler: it cannot change the task any more. */
+    synchronized void revoke() {
+        stopReason = StopReason.LEASE_LOST;
+    }
+
+    boolean isCanceled() {
+        return stopReason == StopReason.CANCELED;
+    }
+
+    /** Tells whether the handler knew that the task is canceled: since its start, or because it has looked. */
+    boolean hasSeenCancel() {
+        return cancelSeen;
+    }
+
+    boolean isLeaseLost() {
+        return stopReason == StopReason.LEASE_LOST;
+    }
+
+    /** Called when the worker has nothing more to do, whether it could store an outcome or not. */
+    void end() {
+        ended = true;
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Returns when the worker has last renewed the lease, or tried to. That determines when it does so again. */
+    Instant recordedAt() {
+        return recordedAt;
+    }
+
+    /** Returns a stored task with the progress that is not stored yet, and with this attempt counted. */
+    Task withProgress(Task stored) {
+        return stored.fencingToken() == task.fencingToken()
+                ? TaskTransitions.withProgress(stored, task.attempts(), waitsFor.addTo(progress))
+                : stored;
+    }
+
+    private Task currentTask() {
+        return withProgress(index.find(task.id()).orElse(task));
+    }
+
+    /** Publishes the progress if it has changed. */
+    void publishProgress() {
+        TaskProgress now = waitsFor.addTo(progress);
+        if (!now.equals(publishedProgress)) {
+            publishedProgress = now;
+            index.eventLogs().publishProgress(currentTask(), index.clock().instant());
+        }
+    }
+
+    StoreWatch watch() {
+        return watch;
+    }
+
+    /** Tells whether the task only waits for its store. */
+    boolean isStalled() {
+        return waitsFor == WaitPhase.STORE;
+    }
+
+    /** Tells whether another task may have got this one's worker. */
+    boolean hasStalled() {
+        return hasStalled;
+    }
+
+    /**
+     * Notes whether the task only waits. Meanwhile its record does not count this attempt, since the task cannot be the cause of a crash. A
+     * task with a single attempt must never run twice.
+     */
+    void recordWait() {
+        synchronized (waitLock) {
+            WaitPhase now = WaitPhase.of(watch);
+            if (now == waitsFor) {
+                return;
+            }
+            int attempts = task.attempts() - (now != WaitPhase.NONE && task.maxAttempts() > 1 ? 1 : 0);
+            try {
+                update(current -> TaskTransitions.recounted(
+                        current, attempts, now.addTo(progress), index.clock().instant()));
+            } catch (TaskStoreException e) {
+                LOG.warn("The progress of {} could not be stored", task, e);
+            }
+            if (now == WaitPhase.STORE) {
+                hasStalled = true;
+            }
+            waitsFor = now;
+        }
+        wake.run();
+    }
+
+    /** Called when the handler has returned, so that the outcome shows no wait. */
+    void endWatch() {
+        watch.end();
+        synchronized (waitLock) {
+            waitsFor = WaitPhase.NONE;
+        }
+    }
+
+    /** Renews the lease and stores the progress. */
+    void renew(TaskLease lease) {
+        Instant now = index.clock().instant();
+        recordedAt = now; // If this fails, the next try is as late as after a success.
+        update(current -> TaskTransitions.renewed(current, lease, waitsFor.addTo(progress), now));
+    }
+
+    /**
+     * Changes the task if this worker still has the lease.
+     *
+     * @param transition returns the next version
+     * @return the new version; empty if the lease is lost, which is then permanent
+     */
+    Optional<Task> update(UnaryOperator<Task> transition) {
+        Optional<Task> updated = index.update(
+                task.id(), current -> holdsLease(current) ? Optional.of(transition.apply(current)) : Optional.empty());
+        if (updated.isEmpty()) {
+            revoke();
+        }
+        return updated;
+    }
+
+    private boolean holdsLease(Task current) {
+        return !isLeaseLost() && current.state() == TaskState.RUNNING && current.fencingToken() == task.fencingToken();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskLease;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Builds a {@link Task}. Used by one thread. */
+final class TaskBuilder {
+
+    final TaskId id;
+    final TaskRequest request;
+    final Instant createdAt;
+    long version;
+    TaskState state = TaskState.PENDING;
+    int attempts;
+    int waits;
+    Instant due;
+    long fencingToken;
+    Optional<TaskLease> lease = Optional.empty();
+    boolean cancelRequested;
+    TaskProgress progress = TaskProgress.NONE;
+    Optional<String> saved = Optional.empty();
+    Optional<String> lastError = Optional.empty();
+    TaskResult result = TaskResult.none();
+    Instant updatedAt;
+    Optional<Instant> finishedAt = Optional.empty();
+
+    /** Creates the builder of a new task. */
+    TaskBuilder(TaskId id, TaskRequest request, Instant createdAt) {
+        this.id = id;
+        this.request = request;
+        this.createdAt = createdAt;
+        this.updatedAt = createdAt;
+        this.due = request.due().orElse(createdAt);
+    }
+
+    /** Returns a builder with the values of a task. */
+    static TaskBuilder of(Task task) {
+        TaskBuilder copy = new TaskBuilder(task.id(), task.request(), task.createdAt());
+        copy.version = task.version();
+        copy.state = task.state();
+        copy.attempts = task.attempts();
+        copy.waits = task.waits();
+        copy.due = task.due();
+        copy.fencingToken = task.fencingToken();
+        copy.lease = task.lease();
+        copy.cancelRequested = task.cancelRequested();
+        copy.progress = task.progress();
+        copy.saved = task.saved();
+        copy.lastError = task.lastError();
+        copy.result = task.result();
+        copy.updatedAt = task.updatedAt();
+        copy.finishedAt = task.finishedAt();
+        return copy;
+    }
+
+    /** Returns the next version of the task. */
+    Task buildNext(Instant now) {
+        version++;
+        updatedAt = now;
+        return build();
+    }
+
+    /** Returns the task without a new version, for changes that are not stored. */
+    Task build() {
+        return new Task(
+                id,
+                version,
+                request,
+                state,
+                attempts,
+                waits,
+                due,
+                fencingToken,
+                lease,
+                cancelRequested,
+                progress,
+                saved,
+                lastError,
+                result,
+                createdAt,
+                updatedAt,
+                finishedAt);
+    }
+}

@@ -1,0 +1,13 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.task.TaskState;
+
+/** The operation is not possible in the current state of the task. */
+public final class TaskConflictException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    TaskConflictException(TaskState state, String rule) {
+        super("The state of the job is " + state.label() + ". " + rule);
+    }
+}

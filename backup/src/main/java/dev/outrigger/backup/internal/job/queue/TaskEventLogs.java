@@ -1,0 +1,235 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.backup.internal.job.queue.TaskEvent.Kind;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskState;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event logs of the tasks that run or are watched, and of the last 64 that ended. Safe for use by any thread.
+ */
+final class TaskEventLogs {
+
+    private static final int MAX_ENDED = 64;
+
+    private final Map<TaskId, TaskEventLog> logs = new ConcurrentHashMap<>();
+
+    /** Ended tasks that still have a log, the first one to remove at the head. Guarded by itself. */
+    private final Deque<TaskId> ended = new ArrayDeque<>();
+
+    /** Publishes a new version of a task if its state has changed. */
+    void publishChange(@Nullable Task before, Task now) {
+        if (before != null && hasSameState(before, now)) {
+            return;
+        }
+        if (now.state() == TaskState.RUNNING) {
+            logs.computeIfAbsent(now.id(), id -> new TaskEventLog(now));
+        }
+        TaskEventLog log = logs.get(now.id());
+        if (log == null) {
+            return;
+        }
+        markActive(now.id());
+        log.publish(Kind.STATE, now.updatedAt(), now, "");
+        if (now.state().isFinal()) {
+            log.publish(Kind.END, now.updatedAt(), now, "");
+            markEnded(now.id());
+        }
+    }
+
+    /** Ignores leases, saved texts and progress. */
+    private static boolean hasSameState(Task before, Task now) {
+        return before.state() == now.state()
+                && before.attempts() == now.attempts()
+                && before.cancelRequested() == now.cancelRequested();
+    }
+
+    private void markEnded(TaskId id) {
+        Optional<TaskId> oldest = Optional.empty();
+        synchronized (ended) {
+            ended.remove(id);
+            ended.addLast(id);
+            if (ended.size() > MAX_ENDED) {
+                oldest = Optional.of(ended.removeFirst());
+            }
+        }
+        oldest.ifPresent(this::remove);
+    }
+
+    /** Keeps the log of a task that runs again. */
+    private void markActive(TaskId id) {
+        synchronized (ended) {
+            ended.remove(id);
+        }
+    }
+
+    void publishProgress(Task now, Instant time) {
+        publish(Kind.PROGRESS, now, time, "");
+    }
+
+    void publishLine(Task now, Instant time, String line) {
+        publish(Kind.LOG, now, time, line);
+    }
+
+    private void publish(Kind kind, Task now, Instant time, String line) {
+        TaskEventLog log = logs.get(now.id());
+        if (log != null) {
+            log.publish(kind, time, now, line);
+        }
+    }
+
+    List<TaskEvent> eventsAfter(OptionalLong seen, Task known, Supplier<Task> current) {
+        return logOf(known).eventsAfter(seen, current);
+    }
+
+    TaskWatch watch(OptionalLong seen, Task known, Supplier<Task> current, TaskListener listener) {
+        return logOf(known).watch(seen, current, listener);
+    }
+
+    private TaskEventLog logOf(Task task) {
+        TaskEventLog log = logs.computeIfAbsent(task.id(), id -> new TaskEventLog(task));
+        if (task.state().isFinal()) {
+            markEnded(task.id());
+        }
+        return log;
+    }
+
+    /** Removes the log of a task that was removed. */
+    void remove(TaskId id) {
+        TaskEventLog log = logs.remove(id);
+        if (log != null) {
+            log.notifyEnd();
+        }
+    }
+
+    /** Ends all logs. */
+    void close() {
+        logs.keySet().forEach(this::remove);
+    }
+
+    /** The last events of one task and its listeners. Safe for use by any thread; listeners are called under its lock. */
+    private static final class TaskEventLog {
+
+        private static final Log LOG = Log.of("outrigger.task");
+        private static final int MAX_EVENTS = 256;
+        private static final long IDS_PER_MILLISECOND = 1_000;
+
+        /** Oldest first. Guarded by this. */
+        private final Deque<TaskEvent> events = new ArrayDeque<>();
+
+        /** Guarded by this. */
+        private final List<TaskListener> listeners = new ArrayList<>();
+
+        /** Guarded by this. */
+        private long lastId;
+
+        /** Creates a log. Its ids are higher than those of earlier logs of the same task, also in earlier processes. */
+        TaskEventLog(Task task) {
+            this.lastId = task.updatedAt().toEpochMilli() * IDS_PER_MILLISECOND;
+        }
+
+        synchronized void publish(Kind kind, Instant time, Task task, String line) {
+            lastId++;
+            TaskEvent event = new TaskEvent(lastId, kind, time, task, line);
+            events.addLast(event);
+            if (events.size() > MAX_EVENTS) {
+                events.removeFirst();
+            }
+            for (TaskListener listener : List.copyOf(listeners)) {
+                if (!deliver(event, listener)) {
+                    listeners.remove(listener);
+                }
+            }
+            if (kind == Kind.END) {
+                notifyEnd();
+            }
+        }
+
+        private static boolean deliver(TaskEvent event, TaskListener listener) {
+            try {
+                return listener.onEvent(event);
+            } catch (RuntimeException | Error e) { // Foreign code: it must not affect the task or other listeners.
+                LOG.warn("A listener of a job failed and was removed", e);
+                return false;
+            }
+        }
+
+        /** Tells all listeners that there are no more events, and removes them. */
+        synchronized void notifyEnd() {
+            for (TaskListener listener : List.copyOf(listeners)) {
+                notifyEnd(listener);
+            }
+            listeners.clear();
+        }
+
+        private static void notifyEnd(TaskListener listener) {
+            try {
+                listener.onEnd();
+            } catch (RuntimeException | Error e) { // Foreign code, as above.
+                LOG.warn("A listener of a job failed at the end of its events", e);
+            }
+        }
+
+        /**
+         * Returns the events after the one with the id {@code seen}. If they are not stored any more, or {@code seen} is empty, returns an
+         * event with the current state instead, and an end event if the task has ended.
+         */
+        synchronized List<TaskEvent> eventsAfter(OptionalLong seen, Supplier<Task> task) {
+            return eventsAfter(seen, task.get());
+        }
+
+        private List<TaskEvent> eventsAfter(OptionalLong seen, Task current) {
+            List<TaskEvent> missed = new ArrayList<>();
+            if (seen.isPresent() && hasEventsSince(seen.getAsLong())) {
+                events.stream().filter(event -> event.id() > seen.getAsLong()).forEach(missed::add);
+            } else {
+                missed.add(new TaskEvent(lastId, Kind.STATE, current.updatedAt(), current, ""));
+                if (current.state().isFinal()) {
+                    missed.add(new TaskEvent(lastId, Kind.END, current.updatedAt(), current, ""));
+                }
+            }
+            return missed;
+        }
+
+        private boolean hasEventsSince(long seen) {
+            return seen <= lastId
+                    && seen >= (events.isEmpty() ? lastId : events.getFirst().id() - 1);
+        }
+
+        /**
+         * Passes the missed events to a listener, then all further ones.
+         *
+         * @param task returns the current task; called under the lock, so that no later change is missed
+         */
+        synchronized TaskWatch watch(OptionalLong seen, Supplier<Task> task, TaskListener listener) {
+            Task current = task.get();
+            for (TaskEvent event : eventsAfter(seen, current)) {
+                if (!deliver(event, listener)) {
+                    return () -> {};
+                }
+            }
+            if (current.state().isFinal()) {
+                notifyEnd(listener);
+                return () -> {};
+            }
+            listeners.add(listener);
+            return () -> remove(listener);
+        }
+
+        private synchronized void remove(TaskListener listener) {
+            listeners.remove(listener);
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskState;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * All stored tasks in memory. Every change is first written to the store, then made here, then published to watchers. Reads take no
+ * lock; changes take the lock of this object.
+ */
+final class TaskIndex {
+
+    private static final Log LOG = Log.of("outrigger.task");
+    private static final int IDS_PER_MILLISECOND = 0x1_0000;
+    private static final Pattern TIME_AND_COUNTER = Pattern.compile("(0[0-9a-f]{11})-([0-9a-f]{4})-");
+
+    private final TaskStore store;
+    private final InstantSource clock;
+    private final DueTimes dueTimes;
+    private final TaskEventLogs eventLogs;
+    private final int historyLimit;
+    private final Function<Collection<Task>, Set<TaskId>> kept;
+    private final SecureRandom random = new SecureRandom();
+
+    /** The time and the counter of the last id. Guarded by this. */
+    private long lastId;
+
+    private final ConcurrentNavigableMap<TaskId, Task> tasks = new ConcurrentSkipListMap<>();
+
+    /**
+     * @param historyLimit the maximum number of ended tasks
+     * @param kept selects those that stay beyond it
+     */
+    TaskIndex(
+            TaskStore store,
+            InstantSource clock,
+            DueTimes dueTimes,
+            TaskEventLogs eventLogs,
+            int historyLimit,
+            Function<Collection<Task>, Set<TaskId>> kept) {
+        this.store = store;
+        this.clock = clock;
+        this.dueTimes = dueTimes;
+        this.eventLogs = eventLogs;
+        this.historyLimit = historyLimit;
+        this.kept = kept;
+    }
+
+    /**
+     * Reads the tasks of earlier processes from the store.
+     *
+     * @throws TaskStoreException if the store cannot be read
+     */
+    synchronized void load() {
+        for (Task task : store.load()) {
+            replace(task);
+            lastId = Math.max(lastId, numberOf(task.id()));
+        }
+        prune();
+    }
+
+    /** Returns the time and the counter of an id; 0 for an id of another kind. */
+    private static long numberOf(TaskId id) {
+        Matcher matcher = TIME_AND_COUNTER.matcher(id.value());
+        return matcher.lookingAt() ? Long.parseLong(matcher.group(1) + matcher.group(2), 16) : 0;
+    }
+
+    /**
+     * Returns a new id from the time in milliseconds, a counter and 64 random bits. Ids increase even if the clock is set back, also after a
+     * restart.
+     */
+    synchronized TaskId newId() {
+        lastId = Math.max(lastId + 1, clock.millis() * IDS_PER_MILLISECOND);
+        return new TaskId(String.format(
+                Locale.ROOT,
+                "%012x-%04x-%016x",
+                lastId / IDS_PER_MILLISECOND,
+                lastId % IDS_PER_MILLISECOND,
+                random.nextLong()));
+    }
+
+    /**
+     * Adds a new task.
+     *
+     * @throws TaskStoreException if it was not stored
+     */
+    synchronized void add(Task task) {
+        if (!put(task)) {
+            throw new IllegalStateException("A job with the id " + task.id() + " exists already.");
+        }
+    }
+
+    /**
+     * Changes a task.
+     *
+     * @param transition computes the next version; empty for no change
+     * @return the new version; empty if the transition made no change
+     * @throws UnknownTaskException if the task does not exist
+     * @throws TaskStoreException if the change was not stored
+     */
+    synchronized Optional<Task> update(TaskId id, Function<Task, Optional<Task>> transition) {
+        Optional<Task> next = transition.apply(find(id).orElseThrow(() -> new UnknownTaskException(id)));
+        if (next.isPresent() && !put(next.get())) {
+            // The last change was stored, but not made here, since the process had no memory at that moment.
+            replace(store.find(id).orElseThrow(() -> new UnknownTaskException(id)));
+            return update(id, transition);
+        }
+        prune();
+        return next;
+    }
+
+    /** Stores the next version of a task. Returns false if the store does not have the version before it. */
+    private boolean put(Task next) {
+        try {
+            if (!store.put(next)) {
+                return false;
+            }
+        } catch (TaskStoreException e) {
+            // A failed write may have reached the store.
+            store.find(next.id())
+                    .filter(stored -> stored.version() == next.version())
+                    .ifPresent(this::replace);
+            throw e;
+        }
+        replace(next);
+        return true;
+    }
+
+    private void replace(Task task) {
+        dueTimes.update(task);
+        eventLogs.publishChange(tasks.put(task.id(), task), task);
+    }
+
+    /** Removes the oldest ended tasks if there are more than the limit. */
+    private void prune() {
+        List<Task> ended = tasks.values().stream()
+                .filter(task -> task.state().isFinal())
+                .sorted(Comparator.comparing((Task task) -> task.finishedAt().orElseThrow())
+                        .thenComparing(Task::id))
+                .toList();
+        List<Task> expired = new ArrayList<>(ended.subList(0, Math.max(0, ended.size() - historyLimit)));
+        if (!expired.isEmpty()) {
+            Set<TaskId> staying = kept.apply(newestFirst());
+            expired.removeIf(task -> staying.contains(task.id()));
+        }
+        try {
+            for (Task task : expired) {
+                store.remove(task);
+                tasks.remove(task.id());
+                dueTimes.remove(task.id());
+                eventLogs.remove(task.id());
+            }
+        } catch (TaskStoreException e) {
+            LOG.warn(
+                    "The record of a finished job could not be removed; the node tries again when the next job ends",
+                    e);
+        }
+    }
+
+    Optional<Task> find(TaskId id) {
+        return Optional.ofNullable(tasks.get(id));
+    }
+
+    /** Returns all tasks by id, the oldest first. The view is weakly consistent. */
+    ConcurrentNavigableMap<TaskId, Task> tasks() {
+        return tasks;
+    }
+
+    Collection<Task> newestFirst() {
+        return Collections.unmodifiableCollection(tasks.descendingMap().values());
+    }
+
+    /** Returns the number of tasks in each state. */
+    Map<TaskState, Integer> counts() {
+        Map<TaskState, Integer> counts = new EnumMap<>(TaskState.class);
+        for (TaskState state : TaskState.values()) {
+            counts.put(state, 0);
+        }
+        tasks.values().forEach(task -> counts.merge(task.state(), 1, Integer::sum));
+        return counts;
+    }
+
+    long unreadable() {
+        return store.unreadable();
+    }
+
+    DueTimes dueTimes() {
+        return dueTimes;
+    }
+
+    InstantSource clock() {
+        return clock;
+    }
+
+    TaskEventLogs eventLogs() {
+        return eventLogs;
+    }
+}

@@ -1,0 +1,384 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.backup.internal.job.queue.TaskRefusedException.Reason;
+import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.concurrent.RepeatingThread;
+import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskOptions;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A queue of durable background tasks. Tasks are stored before {@link #enqueue} returns, run by workers, tried again after a failure, and
+ * continued after a crash of the process.
+ *
+ * <pre>{@code
+ * try (TaskStore store = FileTaskStore.open(Path.of("/var/lib/node/tasks"));
+ *         TaskQueue queue = TaskQueue.builder(store)
+ *                 .type("compact", TaskOptions.defaults(), context -> compact(context.task().payload()))
+ *                 .build()) {
+ *     queue.start();
+ *     Task task = queue.enqueue(TaskRequest.of("compact", "orders"));
+ *     …
+ * }
+ * }</pre>
+ *
+ * <p>Each task runs at least once: see {@link TaskHandler}. After a temporary failure it is tried again, with a delay of ten seconds times
+ * the square of its attempts and at most an hour, until it has no attempts left. Waiting tasks run in the order of their priority,
+ * then of the time when they are due.
+ *
+ * <p>Safe for use by any thread. All threads are daemons named {@code outrigger-task-…}: one timer, and workers while there are tasks to
+ * run. They end with {@link #close()}. The host closes the store afterwards.
+ */
+public final class TaskQueue implements AutoCloseable {
+
+    static final String CLOSED = "The backups of this node are closed, so it runs no more jobs until it starts again.";
+
+    private static final Log LOG = Log.of("outrigger.task");
+    private static final Duration RUNNING_INTERVAL = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
+
+    private final TaskIndex index;
+    private final TaskEventLogs eventLogs = new TaskEventLogs();
+    private final Pauses pauses = new Pauses();
+    private final TaskTypes types;
+    private final TaskWorkers workers;
+    private final RepeatingThread timer =
+            new RepeatingThread("outrigger-task-timer", LOG, RETRY_DELAY, () -> tick().toNanos());
+    private final DaemonThreadPool defaultExecutor;
+    private final DaemonThreadPool spareExecutor = DaemonThreadPool.unbounded("task-spare");
+    private final boolean manualTicks;
+    private final int maxPending;
+    private final Function<Task, Optional<String>> savedOnRetry;
+    private final Duration closeTimeout;
+    private final AtomicBoolean started = new AtomicBoolean();
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    TaskQueue(TaskQueueBuilder settings) {
+        this.index = new TaskIndex(
+                settings.store,
+                settings.clock,
+                new DueTimes(settings.clock, settings.nanoTime),
+                eventLogs,
+                settings.historyLimit,
+                settings.kept);
+        this.types = settings.types;
+        this.defaultExecutor = DaemonThreadPool.of("task", settings.workers);
+        this.manualTicks = settings.executor.isPresent();
+        Executor executor = settings.executor.orElse(defaultExecutor);
+        this.workers = new TaskWorkers(
+                index,
+                types,
+                new TaskRunner(new Backoff(settings.random), pauses),
+                new TaskWorkers.Settings(
+                        index.newId().value(),
+                        settings.workers,
+                        executor,
+                        settings.executor.orElse(spareExecutor),
+                        settings.location,
+                        timer::wake));
+        this.maxPending = settings.maxPending;
+        this.savedOnRetry = settings.savedOnRetry;
+        this.closeTimeout = settings.closeTimeout;
+        index.load();
+    }
+
+    /** Returns the builder of a queue. A process has one queue for a store. */
+    public static TaskQueueBuilder builder(TaskStore store) {
+        return new TaskQueueBuilder(store);
+    }
+
+    /** Returns where the tasks record that they pause the host. */
+    public Pauses pauses() {
+        return pauses;
+    }
+
+    /** Adds a type as {@link TaskQueueBuilder#type} does, for a handler that needs the queue. Called before {@link #start}. */
+    public void addType(String name, TaskOptions options, TaskHandler handler) {
+        types.add(name, options, handler);
+    }
+
+    /** Starts no tasks of some types for some time, not even interrupted ones. Replaces an earlier delay. */
+    public void delay(Set<String> delayedTypes, Duration duration) {
+        index.dueTimes().delay(delayedTypes, duration);
+    }
+
+    /** Ends the {@link #delay} early. */
+    public void endDelay() {
+        delay(Set.of(), Duration.ZERO);
+        timer.wake();
+    }
+
+    /**
+     * Starts to run tasks, including those that an earlier process did not finish.
+     *
+     * @throws IllegalStateException if the queue was started before, or is closed
+     */
+    public void start() {
+        if (closed.get() || !started.compareAndSet(false, true)) {
+            throw new IllegalStateException(
+                    "The queue of jobs has been started or closed already. Start it only once.");
+        }
+        if (!manualTicks) {
+            timer.start();
+        }
+    }
+
+    /**
+     * Stores a new task. After this returns, the task runs even if the process crashes before.
+     *
+     * @throws TaskRefusedException if too many tasks are waiting, or the queue is closed
+     * @throws TaskStoreException if the task could not be stored
+     */
+    public Task enqueue(TaskRequest request) {
+        Task task;
+        synchronized (index) {
+            requireCapacity();
+            task = TaskTransitions.created(index.newId(), request, index.clock().instant());
+            index.add(task);
+        }
+        timer.wake();
+        return task;
+    }
+
+    private void requireCapacity() {
+        if (closed.get()) {
+            throw new TaskRefusedException(Reason.CLOSED, CLOSED);
+        }
+        if (index.counts().getOrDefault(TaskState.PENDING, 0) >= maxPending) {
+            throw new TaskRefusedException(
+                    Reason.FULL,
+                    "The node takes no further job, since " + maxPending
+                            + " are pending. Try again when some have ended.");
+        }
+    }
+
+    /** Returns a task with its current progress. Takes no lock. */
+    public Optional<Task> find(TaskId id) {
+        return index.find(id).map(workers::shown);
+    }
+
+    /** Returns a page of tasks, the newest first. Takes no lock. */
+    public List<Task> list(TaskQuery query) {
+        NavigableMap<TaskId, Task> newest = index.tasks().descendingMap();
+        Stream<Task> candidates = query.before().map(id -> newest.tailMap(id, false)).orElse(newest).values().stream();
+        return candidates
+                .filter(task -> query.state().map(task.state()::equals).orElse(true))
+                .limit(query.limit())
+                .map(workers::shown)
+                .toList();
+    }
+
+    /** Returns the time by the clock of this queue. */
+    public Instant now() {
+        return index.clock().instant();
+    }
+
+    /** Returns a view of all tasks as they are stored, the newest first. Takes no lock. */
+    public Collection<Task> tasks() {
+        return index.newestFirst();
+    }
+
+    /** Returns all tasks of one type, the newest first. Takes no lock. */
+    public Stream<Task> tasks(String type) {
+        return tasks().stream().filter(task -> task.type().equals(type)).map(workers::withProgress);
+    }
+
+    /**
+     * Cancels a task. A waiting task is canceled at once, or after its handler has cleaned up if its type {@linkplain
+     * TaskOptions#withCleanupOnCancel() requires it}. The handler of a running task is asked to stop, and may take time to do so.
+     * Canceling a task again has no effect.
+     *
+     * @return the task after this call
+     * @throws UnknownTaskException if the task does not exist
+     * @throws TaskConflictException if the task is completed or has failed
+     * @throws TaskStoreException if the change could not be stored
+     */
+    public Task cancel(TaskId id) {
+        Instant now = index.clock().instant();
+        Optional<Task> changed = index.update(id, current -> switch (current.state()) {
+            case PENDING -> cancelPending(current, now);
+            case RUNNING ->
+                current.cancelRequested()
+                        ? Optional.empty()
+                        : Optional.of(TaskTransitions.cancelRequested(current, now));
+            case CANCELED -> Optional.empty();
+            case COMPLETED, FAILED ->
+                throw new TaskConflictException(current.state(), "It has ended, so there is nothing to cancel.");
+        });
+        workers.cancel(id);
+        timer.wake();
+        return changed.map(workers::withProgress).orElseGet(() -> current(id));
+    }
+
+    private Optional<Task> cancelPending(Task task, Instant now) {
+        if (!types.needsCleanup(task.type())) {
+            return Optional.of(TaskTransitions.canceled(task, now));
+        }
+        return task.cancelRequested() ? Optional.empty() : Optional.of(TaskTransitions.cleanupRequested(task, now));
+    }
+
+    /**
+     * Runs a failed or canceled task again, at once and with all its attempts. The text that its handler saved is still available,
+     * unless {@link TaskQueueBuilder#saveOnRetry} replaces it.
+     *
+     * @return the task after this call
+     * @throws UnknownTaskException if the task does not exist
+     * @throws TaskConflictException if the task has not failed and is not canceled
+     * @throws TaskRefusedException if too many tasks are waiting, or the queue is closed
+     * @throws TaskStoreException if the change could not be stored
+     */
+    public Task retry(TaskId id) {
+        Instant now = index.clock().instant();
+        Task retried = index.update(id, current -> switch (current.state()) {
+                    case FAILED, CANCELED -> {
+                        requireCapacity();
+                        yield Optional.of(TaskTransitions.retried(current, savedOnRetry.apply(current), now));
+                    }
+                    case PENDING, RUNNING, COMPLETED ->
+                        throw new TaskConflictException(
+                                current.state(), "Only a job that has failed or was canceled can be retried.");
+                })
+                .orElseThrow();
+        timer.wake();
+        return retried;
+    }
+
+    /**
+     * Ends the pause of a task that has had to wait, because what it waits for has happened. Has no effect on other tasks, and is not stored.
+     */
+    public void resume(TaskId id) {
+        if (find(id).filter(task -> task.waits() > 0).isPresent()) {
+            index.dueTimes().makeDue(id);
+            timer.wake();
+        }
+    }
+
+    /** Makes a waiting task due when the wall clock shows its time, although that clock may have been set since the task was stored. */
+    public void followWallClock(TaskId id) {
+        if (index.find(id).filter(index.dueTimes()::followWallClock).isPresent()) {
+            timer.wake();
+        }
+    }
+
+    private Task current(TaskId id) {
+        return find(id).orElseThrow(() -> new UnknownTaskException(id));
+    }
+
+    /**
+     * Returns the events of a task after a given one. The last 256 are stored while the task runs and for some time afterwards. If they are
+     * not available, returns an event with the current state instead, and an end event if the task has ended.
+     *
+     * @param seen the id of the last event that the caller knows; empty if it knows none
+     * @throws UnknownTaskException if the task does not exist
+     */
+    public List<TaskEvent> eventsAfter(TaskId id, OptionalLong seen) {
+        return eventLogs.eventsAfter(seen, current(id), () -> current(id));
+    }
+
+    /**
+     * Passes the events of a task to a listener: before this returns, those that {@link #eventsAfter} returns, and then all further ones.
+     *
+     * @throws UnknownTaskException if the task does not exist
+     */
+    public TaskWatch watch(TaskId id, OptionalLong seen, TaskListener listener) {
+        return eventLogs.watch(seen, current(id), () -> current(id), listener);
+    }
+
+    /**
+     * Returns a future that completes with the task when the task has ended. If the queue closes before, it completes exceptionally with a
+     * {@link TaskRefusedException}. Dependent actions run on the same threads as listeners: they must not block or call the queue. Cancel
+     * the future to stop task.
+     *
+     * @throws UnknownTaskException if the task does not exist
+     */
+    public CompletableFuture<Task> whenEnded(TaskId id) {
+        CompletableFuture<Task> ended = new CompletableFuture<>();
+        TaskWatch watch = watch(id, OptionalLong.empty(), new EndListener(ended));
+        ended.whenComplete((task, failure) -> watch.close());
+        return ended;
+    }
+
+    /** Returns the numbers of tasks. Takes no lock. */
+    public TaskStats stats() {
+        return new TaskStats(index.counts(), types.completed(), types.failed(), countWaiting(), index.unreadable());
+    }
+
+    private int countWaiting() {
+        return Math.toIntExact(index.tasks().values().stream()
+                .filter(task -> task.state() == TaskState.PENDING && task.waits() > 0)
+                .count());
+    }
+
+    /**
+     * Runs everything that is due.
+     *
+     * @return the time until the next tick, unless an event makes one necessary earlier
+     */
+    Duration tick() {
+        workers.tick(index.clock().instant());
+        Duration longest = workers.isIdle() ? IDLE_INTERVAL : RUNNING_INTERVAL;
+        return workers.untilNextStart()
+                .filter(wait -> wait.compareTo(longest) < 0)
+                .orElse(longest);
+    }
+
+    /**
+     * Closes the queue. It accepts and starts no more tasks, asks running handlers to stop, and waits for them until its {@linkplain
+     * TaskQueueBuilder#closeTimeout timeout}. Their tasks continue after the next start, whether the handlers have stopped or not. No
+     * thread is interrupted. Listeners are told that there are no more events. A second call returns at once.
+     */
+    @Override
+    public void close() {
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        workers.shutdown();
+        long deadline = System.nanoTime() + closeTimeout.toNanos();
+        try {
+            timer.stop(closeTimeout);
+            defaultExecutor.close(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+            spareExecutor.close(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            workers.revokeAll();
+            eventLogs.close();
+        }
+    }
+
+    private record EndListener(CompletableFuture<Task> future) implements TaskListener {
+
+        @Override
+        public boolean onEvent(TaskEvent event) {
+            if (event.kind() == TaskEvent.Kind.END) {
+                future.complete(event.task());
+            }
+            return !future.isDone();
+        }
+
+        @Override
+        public void onEnd() {
+            future.completeExceptionally(new TaskRefusedException(Reason.CLOSED, CLOSED));
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskLease;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import dev.outrigger.text.Excerpt;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Computes the next version of a task for each transition. Pure functions; the caller checks whether the transition is allowed. */
+final class TaskTransitions {
+
+    private static final int MAX_ERROR_CHARS = 1_000;
+
+    private TaskTransitions() {}
+
+    static Task created(TaskId id, TaskRequest request, Instant now) {
+        return new TaskBuilder(id, request, now).buildNext(now);
+    }
+
+    /** A worker has claimed the task. */
+    static Task claimed(Task task, TaskLease lease, Instant now) {
+        TaskBuilder next = TaskBuilder.of(task);
+        next.state = TaskState.RUNNING;
+        next.attempts++;
+        next.fencingToken++;
+        next.lease = Optional.of(lease);
+        next.progress = stopped(WaitPhase.removeFrom(task.progress())); // The last process may have died.
+        return next.buildNext(now);
+    }
+
+    /** The worker renews its lease and reports its progress. */
+    static Task renewed(Task task, TaskLease lease, TaskProgress progress, Instant now) {
+        TaskBuilder next = TaskBuilder.of(task);
+        next.lease = Optional.of(lease);
+        next.progress = progress;
+        return next.buildNext(now);
+    }
+
+    /** The running task begins or ends a wait. */
+    static Task recounted(Task task, int attempts, TaskProgress progress, Instant now) {
+        return TaskBuilder.of(withProgress(task, attempts, progress)).buildNext(now);
+    }
+
+    static Task saved(Task task, String text, TaskProgress progress, Instant now) {
+        TaskBuilder next = TaskBuilder.of(task);
+        next.saved = Optional.of(text);
+        next.progress = progress;
+        return next.buildNext(now);
+    }
+
+    static Task completed(Task task, TaskResult result, Instant now) {
+        TaskBuilder next = ended(task, TaskState.COMPLETED, now);
+        next.result = result;
+        return next.buildNext(now);
+    }
+
+    static Task failed(Task task, String error, Instant now) {
+        TaskBuilder next = ended(task, TaskState.FAILED, now);
+        next.lastError = error(error);
+        return next.buildNext(now);
+    }
+
+    static Task canceled(Task task, Instant now) {
+        return ended(task, TaskState.CANCELED, now).buildNext(now);
+    }
+
+    private static TaskBuilder ended(Task task, TaskState state, Instant now) {
+        TaskBuilder next = TaskBuilder.of(task);
+        next.state = state;
+        next.progress = stopped(task.progress());
+        next.lease = Optional.empty();
+        next.finishedAt = Optional.of(now);
+        return next;
+    }
+
+    /** The attempt failed, and the task is tried again later. */
+    static Task rescheduled(Task task, String error, Instant due, Instant now) {
+        TaskBuilder next = pending(task, due);
+        next.lastError = error(error);
+        return next.buildNext(now);
+    }
+
+    /** The task waits for something outside of this process: the attempt is not counted. */
+    static Task waiting(Task task, String error, Instant due, Instant now) {
+        TaskBuilder next = pending(task, due);
+        next.attempts--;
+        next.waits++;
+        next.lastError = error(error);
+        return next.buildNext(now);
+    }
+
+    /** The queue is closing: the attempt is not counted. A task that is also canceled starts again, to clean up. */
+    static Task released(Task task, Instant now) {
+        TaskBuilder next = pending(task, now);
+        next.attempts--;
+        return next.buildNext(now);
+    }
+
+    /** A caller retries the task with all its attempts. */
+    static Task retried(Task task, Optional<String> saved, Instant now) {
+        TaskBuilder next = pending(task, now);
+        next.saved = saved;
+        next.attempts = 0;
+        next.waits = 0;
+        next.cancelRequested = false;
+        return next.buildNext(now);
+    }
+
+    private static TaskBuilder pending(Task task, Instant due) {
+        TaskBuilder next = TaskBuilder.of(task);
+        next.state = TaskState.PENDING;
+        next.due = due;
+        next.progress = stopped(task.progress());
+        next.lease = Optional.empty();
+        next.finishedAt = Optional.empty();
+        return next;
+    }
+
+    /** Nobody knows how long a task takes that does not run. */
+    private static TaskProgress stopped(TaskProgress progress) {
+        return progress.remainingSeconds(OptionalLong.empty());
+    }
+
+    static Task cancelRequested(Task task, Instant now) {
+        TaskBuilder next = TaskBuilder.of(task);
+        next.cancelRequested = true;
+        return next.buildNext(now);
+    }
+
+    /** The task is canceled while it waits, and its handler runs now to clean up. */
+    static Task cleanupRequested(Task task, Instant now) {
+        TaskBuilder next = pending(task, now);
+        next.cancelRequested = true;
+        return next.buildNext(now);
+    }
+
+    /** Returns the same version with newer progress. */
+    static Task withProgress(Task task, int attempts, TaskProgress progress) {
+        TaskBuilder same = TaskBuilder.of(task);
+        same.attempts = attempts;
+        same.progress = progress;
+        return same.build();
+    }
+
+    private static Optional<String> error(String text) {
+        return Optional.of(Excerpt.of(text, MAX_ERROR_CHARS));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.backup.internal.repository.context.TransferSlot;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskOptions;
+import dev.outrigger.task.internal.TaskType;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The task types with a handler, and the number of ended tasks of each. Safe for use by any thread. */
+final class TaskTypes {
+
+    /** Counts all types without a handler, so that unexpected stored tasks create no new metrics. */
+    static final String UNKNOWN = "unknown";
+
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<String, Long> completed = new ConcurrentHashMap<>();
+    private final Map<String, Long> failed = new ConcurrentHashMap<>();
+
+    record Entry(TaskOptions options, TaskHandler handler, TransferSlot slot) {}
+
+    TaskTypes() {
+        failed.put(UNKNOWN, 0L);
+    }
+
+    /** @throws IllegalArgumentException if the name is malformed, reserved or in use */
+    void add(String name, TaskOptions options, TaskHandler handler) {
+        String type = new TaskType(name).value();
+        Entry entry =
+                new Entry(requireNonNull(options, "options"), requireNonNull(handler, "handler"), new TransferSlot());
+        if (type.equals(UNKNOWN) || entries.putIfAbsent(type, entry) != null) {
+            throw new IllegalArgumentException("task type: '" + type + "' (expected: one that is not taken)");
+        }
+        completed.put(type, 0L);
+        failed.put(type, 0L);
+    }
+
+    Optional<Entry> find(String type) {
+        return Optional.ofNullable(entries.get(type));
+    }
+
+    /** Returns whether the handler has to clean up when a waiting task of this type is canceled. */
+    boolean needsCleanup(String type) {
+        return find(type).filter(entry -> entry.options().cleanupOnCancel()).isPresent();
+    }
+
+    /** Counts an ended task. */
+    void countEnded(Task task) {
+        switch (task.state()) {
+            case COMPLETED -> completed.computeIfPresent(task.type(), (type, count) -> count + 1);
+            case FAILED -> failed.merge(entries.containsKey(task.type()) ? task.type() : UNKNOWN, 1L, Long::sum);
+            case PENDING, RUNNING, CANCELED -> {
+                // Not counted.
+            }
+        }
+    }
+
+    Map<String, Long> completed() {
+        return completed;
+    }
+
+    Map<String, Long> failed() {
+        return failed;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.text.Excerpt;
+import java.util.OptionalLong;
+
+/** What a running task waits for. Its words begin the phase of the task. */
+public enum WaitPhase {
+    NONE(""),
+
+    /** Coordinators of other versions and the status page read these words, so they must not change. */
+    STORE("waits for the store"),
+
+    JOB("waits for another job");
+
+    private static final int MAX_PHASE = 100;
+
+    private final String words;
+
+    WaitPhase(String words) {
+        this.words = words;
+    }
+
+    /** Returns what a phase says. */
+    public static WaitPhase of(String phase) {
+        if (phase.startsWith(STORE.words)) {
+            return STORE;
+        }
+        return phase.startsWith(JOB.words) ? JOB : NONE;
+    }
+
+    static WaitPhase of(StoreWatch watch) {
+        if (watch.isStalled()) {
+            return STORE;
+        }
+        return watch.isQueued() ? JOB : NONE;
+    }
+
+    /** Returns as much of a phase's name as fits into the progress of a task. */
+    public static String shorten(String name) {
+        return Excerpt.of(name, MAX_PHASE);
+    }
+
+    TaskProgress addTo(TaskProgress now) {
+        return this == NONE ? now : withPhase(now, now.phase().isEmpty() ? words : words + "; " + now.phase());
+    }
+
+    /** Returns stored progress without the wait during which the last process has ended. */
+    static TaskProgress removeFrom(TaskProgress stored) {
+        WaitPhase wait = of(stored.phase());
+        return wait == NONE
+                ? stored
+                : withPhase(
+                        stored, stored.phase().substring(wait.words.length()).replaceFirst("^; ", ""));
+    }
+
+    private static TaskProgress withPhase(TaskProgress now, String phase) {
+        return new TaskProgress(
+                shorten(phase),
+                now.doneBytes(),
+                now.totalBytes(),
+                now.doneShards(),
+                now.totalShards(),
+                OptionalLong.empty());
+    }
+}

@@ -1,0 +1,5 @@
+/** The task queue: its workers, leases and retries, and the stores of tasks. */
+@NullMarked
+package dev.outrigger.backup.internal.job.queue;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package dev.outrigger.backup.internal.job.schedule;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.Task;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The payload of a task of the schedule. Version 1 is only the text of the {@link ScheduledJob}, and version 2 is:
+ *
+ * <pre>
+ *   {"version":2,"job":"backup s3://bucket/kv","schedule":"at 02:00 (UTC) + 10m","after":"…","planned_at":"…"}
+ * </pre>
+ *
+ * @param schedule the {@linkplain JobTimetable#signature signature} of the schedule that has planned the run; empty in version 1
+ * @param after the planned time of the run before, or the time at which the schedule has begun
+ * @param planned the time of this run, without its random delay
+ */
+record PlannedRun(ScheduledJob job, String schedule, Instant after, Instant planned) {
+
+    private static final int VERSION = 2;
+
+    /** Returns the run of a task; empty if its payload is malformed, or of a later version. */
+    static Optional<PlannedRun> of(Task task) {
+        if (!task.payload().startsWith("{")) {
+            return ScheduledJob.decode(task.payload())
+                    .map(job -> new PlannedRun(
+                            job, "", task.createdAt(), task.request().due().orElse(task.createdAt())));
+        }
+        try {
+            JsonObject json = JsonReader.object(task.payload().getBytes(UTF_8));
+            return ScheduledJob.decode(json.string("job"))
+                    .filter(any -> json.longValue("version") == VERSION)
+                    .map(job -> new PlannedRun(
+                            job,
+                            json.string("schedule"),
+                            Instant.parse(json.string("after")),
+                            Instant.parse(json.string("planned_at"))));
+        } catch (JsonFormatException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    String encode() {
+        return new String(
+                JsonWriter.object(json -> json.field("version", VERSION)
+                        .field("job", job.encode())
+                        .field("schedule", schedule)
+                        .field("after", after)
+                        .field("planned_at", planned)),
+                UTF_8);
+    }
+}

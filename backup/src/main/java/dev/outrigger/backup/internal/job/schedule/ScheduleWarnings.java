@@ -1,0 +1,101 @@
+package dev.outrigger.backup.internal.job.schedule;
+
+import dev.outrigger.backup.internal.base.calendar.CronMistakes;
+import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.KeptPeriods;
+import dev.outrigger.backup.spi.PlannedTimes;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Warns of schedules that are valid, but probably mean something else. They still run as they are written. Stateless. */
+final class ScheduleWarnings {
+
+    /** The usual numbers of months. As minutes they are rare, unlike 5, 10, 15 and 30. */
+    private static final List<Duration> LIKE_MONTHS =
+            Stream.of(1, 2, 3, 6, 12).map(Duration::ofMinutes).toList();
+
+    private ScheduleWarnings() {}
+
+    /**
+     * Returns whole sentences.
+     *
+     * @param machine the default zone of the JVM, which follows the variable {@code TZ}
+     */
+    static List<String> of(BackupPolicy policy, ZoneId machine, Instant now) {
+        PlannedTimes times = policy.times();
+        List<String> warnings = new ArrayList<>();
+        warnings.addAll(mistakes("backup-at", times.backups(), "backup-every="::concat));
+        policy.backupInterval()
+                .filter(LIKE_MONTHS::contains)
+                .ifPresent(interval -> warnings.add(minutesForMonths(interval.toMinutes())));
+        warnings.addAll(mistakes("backup-verify-at", times.verifications(), inCode("verifyEvery")));
+        warnings.addAll(mistakes("backup-prove-at", times.rehearsals(), inCode("proveEvery")));
+        if (hasDefaultZone(policy) && differsFromUtc(machine, now)) {
+            zoneWarning(policy, machine).ifPresent(warnings::add);
+        }
+        return List.copyOf(warnings);
+    }
+
+    private static List<String> mistakes(String setting, Optional<String> times, UnaryOperator<String> interval) {
+        return times.stream()
+                .flatMap(text -> CronMistakes.in(text, interval).stream()
+                        .map(mistake -> "The schedule '" + text.strip() + "' (" + setting + ") " + mistake))
+                .toList();
+    }
+
+    /** No setting gives these jobs an interval. */
+    private static UnaryOperator<String> inCode(String setter) {
+        return interval ->
+                "a list of values, or an interval of " + interval + " with " + setter + " in the host's code";
+    }
+
+    private static String minutesForMonths(long count) {
+        String step = count == 1 ? "*" : "*/" + count;
+        return "The interval " + count + "m (backup-every) means " + DurationText.count(count, "minute") + ". For "
+                + DurationText.count(count, "month") + ", set backup-at to '0 0 1 " + (count == 12 ? "1" : step)
+                + " *' instead. If you do mean minutes, set it to '" + step + " * * * *'.";
+    }
+
+    /**
+     * A UTC that the host or an operator has chosen equals the default, but is another object. The policy is a public record, and cannot get
+     * a component that tells them apart.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean hasDefaultZone(BackupPolicy policy) {
+        return policy.times().zone()
+                == BackupPolicy.at(policy.location()).times().zone();
+    }
+
+    /** Looks a year ahead, since London differs only in summer. */
+    private static boolean differsFromUtc(ZoneId zone, Instant now) {
+        return IntStream.range(0, 12)
+                .mapToObj(month -> zone.getRules().getOffset(now.plus(Duration.ofDays(30L * month))))
+                .anyMatch(offset -> offset.getTotalSeconds() != 0);
+    }
+
+    private static Optional<String> zoneWarning(BackupPolicy policy, ZoneId machine) {
+        PlannedTimes times = policy.times();
+        List<String> inUtc = new ArrayList<>();
+        if (Stream.of(times.backups(), times.verifications(), times.rehearsals())
+                .flatMap(Optional::stream)
+                .anyMatch(CronMistakes::needsZone)) {
+            inUtc.add("the times of the schedule");
+        }
+        if (!policy.keepPeriods().equals(new KeptPeriods(0, 0, 0, 0))) {
+            inUtc.add("the days of the retention rule");
+        }
+        if (inUtc.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("This process has the time zone " + machine + ", but " + String.join(" and ", inUtc)
+                + " are in UTC. Set backup-time-zone=" + machine + ", or backup-time-zone=UTC to change nothing.");
+    }
+}

@@ -1,0 +1,86 @@
+package dev.outrigger.backup.internal.job.schedule;
+
+import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.PlannedTimes;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.task.Task;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A job that runs on a schedule.
+ *
+ * @param kind of the job
+ * @param location of the backups
+ */
+public record ScheduledJob(Kind kind, Location location) {
+
+    /** What is done. */
+    public enum Kind {
+        /** Makes a backup of all tables. */
+        BACKUP,
+        /** Makes an additional backup of all tables at once, because a backup is damaged. */
+        REPAIR,
+        /** Verifies all backups. */
+        SCRUB,
+        /** Rehearses the restore of the last backup. */
+        PROVE;
+
+        /** Tells whether the job runs at regular intervals. */
+        boolean isRecurring() {
+            return this != REPAIR;
+        }
+
+        public boolean makesBackup() {
+            return this == BACKUP || this == REPAIR;
+        }
+
+        /** Returns the schedule that a policy has for this kind, also while it is paused. */
+        public Optional<Schedule> scheduleIn(BackupPolicy policy) {
+            PlannedTimes times = policy.times();
+            return switch (this) {
+                case BACKUP, REPAIR -> Schedule.of(policy.backupInterval(), times.backups(), times.zone());
+                case SCRUB -> Schedule.of(policy.verifyEvery(), times.verifications(), times.zone());
+                case PROVE -> Schedule.of(policy.proveEvery(), times.rehearsals(), times.zone());
+            };
+        }
+
+        /** Returns the name for people. */
+        public String noun() {
+            return switch (this) {
+                case BACKUP, REPAIR -> "backup";
+                case SCRUB -> "verification";
+                case PROVE -> "test restore";
+            };
+        }
+
+        /** For a recurring kind, this is also the type of its jobs. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Returns the job that a task of the schedule will start; empty if its payload cannot be read. */
+    public static Optional<ScheduledJob> of(Task task) {
+        return PlannedRun.of(task).map(PlannedRun::job);
+    }
+
+    public String encode() {
+        return kind.label() + " " + location;
+    }
+
+    /** Parses what {@link #encode} returns; empty if it is malformed. */
+    static Optional<ScheduledJob> decode(String record) {
+        String[] words = record.split(" ", 2);
+        try {
+            return Stream.of(Kind.values())
+                    .filter(kind -> words.length == 2 && kind.label().equals(words[0]))
+                    .map(kind -> new ScheduledJob(kind, Location.parse(words[1])))
+                    .findFirst();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** The documents of a backup: manifest, metadata of tables, lock and marker. */
-@NullMarked
-package dev.outrigger.backup.internal.manifest;
-
-import org.jspecify.annotations.NullMarked;

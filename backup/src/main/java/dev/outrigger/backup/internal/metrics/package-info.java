@@ -1,5 +1,0 @@
-/** The metrics of backups, restores and tasks. */
-@NullMarked
-package dev.outrigger.backup.internal.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,189 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.operation.create.ListedShard;
+import dev.outrigger.backup.internal.operation.create.ShardBackup;
+import dev.outrigger.backup.internal.operation.create.ShardWorkers;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpace;
+import dev.outrigger.backup.internal.repository.series.BaseCache;
+import dev.outrigger.backup.internal.repository.series.SeriesBases;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.ShardSnapshot;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+
+/**
+ * Writes the shards that the coordinator of a backup has requested from this member, from one snapshot. Uses the shards again that
+ * it has written for an interrupted attempt. Never removes a file: the coordinator has locked all names. Used by one thread, once.
+ */
+public final class AssignedShardBackup {
+
+    private final BackupContext context;
+    private final ShardBackupRequest request;
+    private final BackupRepository repository;
+    private final JobControl control;
+    private final LongAdder readBytes = new LongAdder();
+    private final List<String> explanations = new CopyOnWriteArrayList<>();
+    private final ReusableShards earlier;
+    private final LockFence fence;
+    private final BaseCache bases;
+
+    /** Set before the snapshot is taken, which may keep its engine paused. */
+    private Optional<SeriesBases> series = Optional.empty();
+
+    /** What is at the location, by the ids of the shards. Several threads add to it. */
+    private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
+
+    /** @param earlier shards that need not be written */
+    public AssignedShardBackup(
+            BackupContext context,
+            ShardBackupRequest request,
+            BackupRepository repository,
+            JobControl control,
+            ReusableShards earlier,
+            LastLock lock) {
+        this.earlier = earlier;
+        this.context = context;
+        this.request = request;
+        this.repository = repository;
+        this.control = control;
+        this.bases = lock.bases();
+        this.fence = new LockFence(repository, request, lock, context.parallelShards());
+    }
+
+    /** Writes the shards of a backup that has the disk to itself. */
+    public ShardBackupResult run() throws Exception {
+        return run(SnapshotSpace.unlimited());
+    }
+
+    /**
+     * Writes the shards.
+     *
+     * @return the written shards, and the ids of shards that this member does not lead
+     * @throws BackupConflictException if the backup is not being written any more
+     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.store.StoreException if the store fails, or a file exists already
+     * @throws Exception if the host fails
+     */
+    public ShardBackupResult run(SnapshotSpace.Share space) throws Exception {
+        fence.requireLocked();
+        series = findBases();
+        space.awaitRoom();
+        Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+        Optional<TableSnapshot> snapshot =
+                JobPauses.callHost(context.source(), () -> context.source().snapshot(request.table()));
+        if (snapshot.isEmpty()) {
+            return new ShardBackupResult(TableDescription.NONE, List.of(), request.shards());
+        }
+        try {
+            space.add(snapshot.get(), 0);
+            return write(snapshot.get(), now, bytes -> space.add(snapshot.get(), bytes));
+        } finally {
+            space.close(snapshot.get());
+        }
+    }
+
+    /** The coordinator has written the member file before its first request. */
+    private Optional<SeriesBases> findBases() throws IOException {
+        if (request.series().isEmpty()) {
+            return Optional.empty();
+        }
+        BaseCache.Key key = new BaseCache.Key(
+                repository.location(),
+                new SeriesFile.Member(request.series().get(), request.backup()),
+                request.attemptId());
+        if (!earlier.isEmpty()) {
+            bases.forget(key); // Its listing is older than the pieces of those shards.
+        }
+        return Optional.of(bases.get(key, repository, context, control));
+    }
+
+    private ShardBackupResult write(TableSnapshot snapshot, Instant takenAt, LongConsumer listed) throws Exception {
+        List<ShardSnapshot> led = ListedShard.sorted(
+                request.table(),
+                snapshot.shards().stream()
+                        .filter(shard ->
+                                request.shards().contains(shard.description().id())));
+        Set<Integer> notLed = new TreeSet<>(request.shards());
+        led.forEach(shard -> notLed.remove(shard.description().id()));
+        archive(led, takenAt, listed);
+        return new ShardBackupResult(
+                snapshot.description(), written(), List.copyOf(notLed), true, readBytes.sum(), explanations);
+    }
+
+    /** Returns the shards that are at the location, also after a failure. */
+    public List<WrittenShard> written() {
+        return List.copyOf(new TreeMap<>(written).values());
+    }
+
+    private void archive(List<ShardSnapshot> led, Instant takenAt, LongConsumer listed) throws Exception {
+        List<ShardSnapshot> shards = new ArrayList<>();
+        for (ShardSnapshot shard : led) {
+            Optional<WrittenShard> kept = earlier.find(shard.description(), repository, series, control);
+            kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
+        }
+        List<ListedShard> missing = ListedShard.list(shards, context.parallelShards());
+        long all = missing.stream().mapToLong(ListedShard::bytes).sum()
+                + written.values().stream()
+                        .mapToLong(shard -> shard.entry().rawBytes())
+                        .sum();
+        listed.accept(all);
+        control.total(all, led.size());
+        control.phase("table " + request.table(), all, led.size());
+        control.remaining(missing.stream().mapToLong(ListedShard::bytes).sum(), missing.size());
+        try (ShardWorkers workers = new ShardWorkers(context, repository, control)) {
+            ShardBackup backup = new ShardBackup(
+                    workers, request.table(), request.backup(), request.createdAt(), series, listener(takenAt));
+            backup.begin();
+            backup.writeAll(missing, request.names(), false);
+        }
+    }
+
+    private ShardBackup.Listener listener(Instant takenAt) {
+        return new ShardBackup.Listener() {
+            @Override
+            public void explained(String line) {
+                explanations.add(line);
+            }
+
+            @Override
+            public void read(long bytes) {
+                readBytes.add(bytes);
+            }
+
+            @Override
+            public void beforeCommit(ObjectName name) throws Exception {
+                fence.requireLocked();
+            }
+
+            @Override
+            public void written(ShardDescription shard, ManifestShard entry, StoredObject stored) throws Exception {
+                fence.requireUsable(stored.name());
+                written.put(shard.id(), new WrittenShard(entry, shard, stored, Optional.of(takenAt)));
+            }
+        };
+    }
+}

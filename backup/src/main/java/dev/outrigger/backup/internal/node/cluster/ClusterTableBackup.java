@@ -1,0 +1,227 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableMetadata;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.operation.create.AttemptContext;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.MemberEncryption;
+import dev.outrigger.backup.internal.operation.create.MemberFailedException;
+import dev.outrigger.backup.internal.operation.create.RunningTables;
+import dev.outrigger.backup.internal.operation.create.TableBackup;
+import dev.outrigger.backup.internal.operation.create.TableWriter;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Writes one table with the help of the members that lead its shards.
+ *
+ * <pre>
+ *   names locked ──► each shard: unassigned ──► assigned to its leader ──► written and checked ──► (all shards) metadata
+ *                                    ▲                      │ not the leader, failed, or dead:
+ *                                    └──────────────────────┘ next time under other names
+ * </pre>
+ *
+ * <p>A member that was declared dead and continues later cannot do harm, because nobody else writes under its names. What it wrote in vain is
+ * removed after the commit. Used by one thread, once.
+ */
+public final class ClusterTableBackup implements ShardAssignments.Work {
+
+    private final MemberClient members;
+    private final TableName table;
+    private final Set<Integer> shards;
+    private final AttemptContext attempt;
+    private final TableBackup backup;
+
+    /** The shards that members have written so far. */
+    private final Map<Integer, WrittenShard> written = new TreeMap<>();
+
+    private TableDescription description = TableDescription.NONE;
+
+    /** The names for the first request of each shard. */
+    private BackupNames names;
+
+    /** What was reported as transferred. */
+    private long reportedBytes;
+
+    /** The size of the table, as far as it was announced. */
+    private long announcedBytes;
+
+    private ClusterTableBackup(MemberClient members, TableName table, Set<Integer> shards, AttemptContext attempt) {
+        this.members = members;
+        this.table = table;
+        this.shards = shards;
+        this.attempt = attempt;
+        this.backup = new TableBackup(table, attempt);
+        this.names = new BackupNames(attempt.request().id());
+    }
+
+    /**
+     * Returns a writer of tables that requests shards from these members. It discards no file of a failed table: members use their files
+     * again in the next attempt, even if this one is only paused.
+     */
+    public static TableWriter writer(MemberClient members) {
+        return new TableWriter() {
+            @Override
+            public List<TableName> tables(BackupContext context) throws IOException {
+                return members.tables();
+            }
+
+            @Override
+            public List<MemberEncryption> askMembers(BackupRequest request) throws IOException {
+                try {
+                    return members.encryption(request);
+                } catch (IOException e) {
+                    throw StoreException.of("the placement of shards", e);
+                }
+            }
+
+            // Members write under the same lock, and refuse the requests of earlier attempts.
+            @Override
+            public String newAttemptId(BackupContext context) {
+                return context.newToken();
+            }
+
+            @Override
+            public List<Integer> expectedShards(TableName table, AttemptContext attempt) throws IOException {
+                return shards(members, table).stream().sorted().toList();
+            }
+
+            @Override
+            public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running)
+                    throws Exception {
+                return Optional.of(new ClusterTableBackup(members, table, shards(members, table), attempt).write());
+            }
+        };
+    }
+
+    /** Returns the ids of a table's shards. If they are not known now, the attempt ends as if the store had failed. */
+    private static Set<Integer> shards(MemberClient members, TableName table) throws IOException {
+        try {
+            return members.shards(table);
+        } catch (IOException e) {
+            throw StoreException.of("the placement of shards", e);
+        }
+    }
+
+    private ManifestTable write() throws IOException, InterruptedException, MemberFailedException {
+        if (shards.isEmpty()) {
+            return ManifestTable.failed(
+                    table, "The cluster has no shards of this table. Check its name, and whether it has been dropped.");
+        }
+        names = backup.lockNames(shards.stream().sorted().toList());
+        attempt.control().phase("table " + table, 0, shards.size());
+        new ShardAssignments(members, table, shards).run(this, attempt.control());
+        if (!written.keySet().equals(shards)) {
+            throw new IllegalStateException(
+                    "The members have written the shards " + written.keySet() + " instead of " + shards + ".");
+        }
+        if (!shards(members, table).equals(shards)) {
+            throw new MemberFailedException("The shards of the table have changed during the backup, as by a split."
+                    + " Back it up again when the change has ended.");
+        }
+        TableMetadata metadata = new TableMetadata(
+                table,
+                description,
+                written.values().stream().map(WrittenShard::description).toList());
+        return backup.finish(
+                metadata.encode(),
+                written.values().stream().map(WrittenShard::entry).toList(),
+                firstSnapshot());
+    }
+
+    /** Returns when the first snapshot was begun, if all members tell: the backup has everything that was written before. */
+    private Optional<Instant> firstSnapshot() {
+        List<Instant> times = written.values().stream()
+                .flatMap(shard -> shard.snapshotAt().stream())
+                .toList();
+        return times.size() == written.size() ? times.stream().min(Comparator.naturalOrder()) : Optional.empty();
+    }
+
+    @Override
+    public ShardBackupRequest request(List<Integer> batch, boolean again) throws IOException {
+        BackupRequest request = attempt.request();
+        String suffix = (again ? backup.lockNames(batch) : names).suffix();
+        return new ShardBackupRequest(
+                UUID.randomUUID().toString(),
+                request.id(),
+                request.location().toString(),
+                request.token(),
+                attempt.id(),
+                request.requestedAt(),
+                table,
+                batch,
+                suffix,
+                attempt.repository().files().recipients(),
+                attempt.series(),
+                false);
+    }
+
+    /** Each backup of a series can add one run to a shard. */
+    @Override
+    public int maxRuns() {
+        BackupRequest request = attempt.request();
+        return request.rule()
+                .map(rule -> attempt.context().pieces().seriesLength().applyAsInt(request.location(), rule))
+                .orElse(0);
+    }
+
+    /** Accepts shards only if the location has what the member has written. */
+    @Override
+    public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
+        attempt.snapshots().addRead(result.readBytes());
+        result.explanations().forEach(attempt.control()::log);
+        List<Optional<StoredObject>> found = backup.find(
+                result.shards().stream().map(shard -> shard.stored().name()).toList());
+        for (int i = 0; i < found.size(); i++) {
+            WrittenShard shard = result.shards().get(i);
+            if (!found.get(i).equals(Optional.of(shard.stored()))) {
+                attempt.control().log(table + ", shard " + shard.entry().describe() + " is not what was written");
+                return false;
+            }
+        }
+        for (WrittenShard shard : result.shards()) {
+            if (written.putIfAbsent(shard.entry().id(), shard) != null) {
+                throw new IllegalStateException("shard " + shard.entry().describe() + " was written twice");
+            }
+            description = result.table();
+            attempt.writtenObjects().add(shard.stored());
+            attempt.control().shardDone();
+        }
+        return true;
+    }
+
+    /** Reports the progress of all members as that of this job: the size of the finished shards, and the progress of the others. */
+    @Override
+    public void progress(MemberClient.Running others) {
+        long finishedBytes = written.values().stream()
+                .mapToLong(shard -> shard.entry().rawBytes())
+                .sum();
+        long done = finishedBytes + others.doneBytes();
+        long size = Math.max(done, finishedBytes + others.totalBytes().orElse(0));
+        if (size > announcedBytes) {
+            attempt.control().extend(size - announcedBytes);
+            announcedBytes = size;
+        }
+        if (others.totalBytes().isPresent()) {
+            attempt.size().add(table, size, shards.size());
+        }
+        if (done > reportedBytes) {
+            attempt.control().transferred(done - reportedBytes);
+            reportedBytes = done;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.text.Excerpt;
+import java.io.IOException;
+import java.net.URI;
+
+/** Sends requests to the sidecars of other members. Blocks until the response is complete. Safe for use by many threads. */
+@FunctionalInterface
+public interface PeerClient {
+
+    /** The size limit of a response. The record of a job with its result fits in. */
+    int MAX_RESPONSE_BYTES = 1024 * 1024;
+
+    /**
+     * Sends a request.
+     *
+     * @param sidecar the base URL of the peer, with the prefix of its paths, if any
+     * @param path below the base URL, with a leading slash
+     * @param body JSON for a POST; empty for a GET
+     * @throws IOException if there is no response, or it is too large; the peer may have processed the request
+     */
+    Response send(URI sidecar, String path, byte[] body) throws IOException;
+
+    /**
+     * The response of a peer's sidecar.
+     *
+     * @param status the HTTP status code
+     * @param body the bounded body
+     */
+    record Response(int status, byte[] body) {
+
+        /** With the name of the member, it fits into the last error of a job. */
+        private static final int MAX_ERROR_CHARS = 900;
+
+        /**
+         * Parses the body as a JSON object.
+         *
+         * @throws IOException if it is not a JSON object
+         */
+        public JsonObject json() throws IOException {
+            try {
+                return JsonReader.object(body, MAX_RESPONSE_BYTES);
+            } catch (JsonFormatException e) {
+                throw new PeerException(unexplained(), e);
+            }
+        }
+
+        /** Returns the peer's error message, for people, or the status code if there is none. */
+        public String error() {
+            if (status == 401) {
+                return "It does not accept the credentials of the coordinator (status 401)."
+                        + " Check that the token in PeerCredentials is one that all members accept for writing.";
+            }
+            try {
+                return Excerpt.of(json().optionalString("error").orElseGet(this::unexplained), MAX_ERROR_CHARS);
+            } catch (IOException | JsonFormatException e) {
+                return unexplained();
+            }
+        }
+
+        private String unexplained() {
+            return "The answer with status " + status + " is not that of a sidecar. " + PeerException.CHECK_ADDRESS;
+        }
+    }
+}

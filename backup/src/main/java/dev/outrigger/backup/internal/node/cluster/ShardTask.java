@@ -1,0 +1,162 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.backup.internal.job.JobAttempt;
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.node.http.JobTree;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpace;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskResult;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Writes the requested shards of a backup for its coordinator, which can be this member, or rehearses their restore. There is only one
+ * attempt: the coordinator decides whether and where to try again, and removes the files of this attempt.
+ */
+public final class ShardTask implements TaskHandler {
+
+    public static final String TYPE = JobTree.BACKUP_PART;
+
+    /** Of a type of its own, so that no backup waits for it. */
+    public static final String REHEARSAL_TYPE = JobTree.REHEARSAL_PART;
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final JobServices services;
+    private final ShardBackupHandler shardHandler;
+    private final MemberRehearsal rehearsal;
+    private final SnapshotSpace space;
+
+    ShardTask(JobServices services, ShardBackupHandler shardHandler, MemberRehearsal rehearsal) {
+        this.services = services;
+        this.shardHandler = shardHandler;
+        this.rehearsal = rehearsal;
+        this.space = new SnapshotSpace(
+                services.restore().target()::usableBytes, services.backup().ticker());
+    }
+
+    static String typeOf(ShardBackupRequest request) {
+        return request.rehearsal() ? REHEARSAL_TYPE : TYPE;
+    }
+
+    @Override
+    public TaskResult run(TaskContext context) throws TaskFailure {
+        ShardBackupRequest request = ShardBackupHandler.requestOf(context.task());
+        services.replacement().backupOfOtherMember();
+        // Stops the job when its coordinator does not renew the request.
+        TaskControl control = new TaskControl(context, transfers(request), () -> shardHandler.isLeaseValid(request));
+        control.retryDuring(services.outages());
+        try (BackupRepository repository = Repositories.open(services.repositories(), request.location(), control)) {
+            return result(
+                    request.rehearsal()
+                            ? rehearsal.run(new RestoreId(context.task().id().value()), request, repository, control)
+                            : backUp(context, request, repository, control));
+        } catch (JobStoppedException e) {
+            throw stopped(e, control, request);
+        } catch (TaskFailure e) {
+            throw e;
+        } catch (BackupConflictException | RejectedRequestException e) {
+            throw TaskFailure.terminal(String.valueOf(e.getMessage()));
+        } catch (StoreException | InterruptedIOException e) {
+            requireRunning(control, request);
+            // A full location costs only the table, as on a single node.
+            throw TaskFailure.terminal(
+                    e instanceof StoreException store && !(e instanceof StoreFullException)
+                            ? MemberStoreFailure.encode(store)
+                            : Repositories.describe(e),
+                    e);
+        } catch (Exception e) {
+            throw TaskFailure.terminal(
+                    JobAttempt.describe(e, "The work on table " + request.table() + " has failed"), e);
+        } finally {
+            shardHandler.releaseLease(request);
+        }
+    }
+
+    private ShardBackupResult backUp(
+            TaskContext context, ShardBackupRequest request, BackupRepository repository, TaskControl control)
+            throws Exception {
+        Optional<String> refusal = services.policies().safeguards().active().clearRefusal();
+        if (refusal.isPresent()) {
+            throw new BackupConflictException(refusal.get());
+        }
+        ReusableShards earlier = ReusableShards.of(services.queue().tasks(TYPE), request);
+        AssignedShardBackup backup = new AssignedShardBackup(
+                services.backup(), request, repository, control, earlier, shardHandler.lastLock());
+        SnapshotSpace.Share share = space.newShare(() -> {});
+        Retries.Condition limit = share.begin(context.task().id(), control);
+        try (limit) {
+            return backup.run(share);
+        } catch (Exception e) {
+            save(context, request, backup.written());
+            throw e;
+        } finally {
+            share.leave();
+        }
+    }
+
+    /** Saves what was written for the next request of the same backup. */
+    private static void save(TaskContext context, ShardBackupRequest request, List<WrittenShard> written) {
+        Set<Integer> missing = new TreeSet<>(request.shards());
+        written.forEach(shard -> missing.remove(shard.entry().id()));
+        try {
+            context.save(
+                    ReusableShards.encode(new ShardBackupResult(TableDescription.NONE, written, List.copyOf(missing))));
+        } catch (RuntimeException e) { // The queue has closed, or its store has failed.
+            LOG.warn("Shards of {} that are at the location will be written again", request.table(), e);
+        }
+    }
+
+    private TaskControl.Listener transfers(ShardBackupRequest request) {
+        return request.rehearsal() ? TaskControl.Listener.NONE : TaskControl.Listener.ofBackups(services.metrics());
+    }
+
+    /** A job that is stopped while it waits for the store sees the failure of the store. That is not why it ends. */
+    private void requireRunning(TaskControl control, ShardBackupRequest request) throws TaskFailure {
+        try {
+            control.throwIfStopped();
+        } catch (JobStoppedException e) {
+            throw stopped(e, control, request);
+        }
+    }
+
+    /** Ends the task of a closing node as failed, so that the coordinator does not wait for its next start. */
+    private TaskFailure stopped(JobStoppedException stop, TaskControl control, ShardBackupRequest request) {
+        if (control.isCanceled()) {
+            throw stop;
+        }
+        return TaskFailure.terminal(
+                shardHandler.isLeaseValid(request)
+                        ? "This member was shutting down. Repeat the request when it runs again."
+                        : "This member has stopped its work, since it no longer heard from the coordinator."
+                                + " Check that the coordinator is running and can reach this member.");
+    }
+
+    private static TaskResult result(ShardBackupResult result) throws TaskFailure {
+        try {
+            return TaskResult.of(result::writeTo);
+        } catch (RuntimeException e) {
+            throw TaskFailure.terminal(
+                    "The metadata of the table and its shards is too large to be sent to the coordinator."
+                            + " The host must return less of it in TableDescription and ShardDescription.");
+        }
+    }
+}

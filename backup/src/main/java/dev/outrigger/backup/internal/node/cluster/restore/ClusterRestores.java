@@ -1,0 +1,203 @@
+package dev.outrigger.backup.internal.node.cluster.restore;
+
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.RestoreService;
+import dev.outrigger.backup.internal.job.RestoreTask;
+import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
+import dev.outrigger.backup.internal.job.queue.TaskStoreException;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/** Submits restores that all members of a cluster run, and manages their jobs on this member. Safe for use by many threads. */
+public final class ClusterRestores implements RestoreService.Coordinator, Reconciler.Node {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final ClusterPlanner planner;
+    private final ShardPlacement placement;
+    private final Predicate<NodeAddress> answers;
+
+    /** Restores whose plan is not stored or whose job is not recorded yet. */
+    private final Set<RestoreId> submitting = ConcurrentHashMap.newKeySet();
+
+    private final JobServices services;
+    private final Predicate<RestoreId> isRehearsal;
+    private final ClaimLeases leases;
+
+    /** The restores that have waited for a backup at the last call of {@link #admit}. */
+    private final Set<RestoreId> heldBack = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates the restores of a member.
+     *
+     * @param answers asks the sidecar of a member, and tells whether it has answered
+     * @param isRehearsal tells whether a rehearsal with this id runs on this member now
+     */
+    public ClusterRestores(
+            JobServices services,
+            ShardPlacement placement,
+            Predicate<NodeAddress> answers,
+            Predicate<RestoreId> isRehearsal,
+            ClaimLeases leases) {
+        this.leases = leases;
+        this.services = services;
+        this.planner = new ClusterPlanner(services.restore(), placement);
+        this.placement = placement;
+        this.answers = answers;
+        this.isRehearsal = isRehearsal;
+    }
+
+    @Override
+    public boolean isHere(TableName table, int shard) throws Exception {
+        return placement.replicas(table, shard).contains(placement.self());
+    }
+
+    @Override
+    public Optional<String> whyWait(RestorePlan plan) throws IOException {
+        Obstacles obstacles = obstacles(plan);
+        return obstacles.isEmpty() ? Optional.empty() : Optional.of(obstacles.describe("The restore would wait for"));
+    }
+
+    /** Finds what a restore waits for. Blocks until the members that have work left have answered, or have timed out. */
+    Obstacles obstacles(RestorePlan plan) throws IOException {
+        return Obstacles.find(plan, placement, answers);
+    }
+
+    @Override
+    public Task submit(RestorePlan plan) throws IOException, RejectedRequestException {
+        submitting.add(plan.restore());
+        try {
+            return planner.publish(plan, () -> enqueue(plan.restore()));
+        } finally {
+            submitting.remove(plan.restore());
+        }
+    }
+
+    private Task enqueue(RestoreId restore) {
+        return RestoreTask.enqueue(services.queue(), restore);
+    }
+
+    @Override
+    public BackupRepository open(String location) throws IOException, RejectedRequestException {
+        return services.repositories().open(location);
+    }
+
+    @Override
+    public Retries retries(JobControl work) {
+        return services.outages().retries(work);
+    }
+
+    @Override
+    public long nanoTime() {
+        return services.nanoTime().getAsLong();
+    }
+
+    @Override
+    public void transferred(long bytes) {
+        services.metrics().restore().transferred(bytes);
+    }
+
+    @Override
+    public void progress(long doneBytes, long totalBytes) {
+        services.restoreGate().progress(doneBytes, totalBytes);
+    }
+
+    @Override
+    public void setMissingTables(Map<RestoreId, Set<TableName>> tables) {
+        services.restoreGate().replaceAll(tables);
+    }
+
+    @Override
+    public void maintainClaims(RestorePlans.Listing found) throws IOException {
+        heldBack.retainAll(found.plans().stream().map(RestorePlan::restore).toList());
+        leases.maintain(found);
+    }
+
+    @Override
+    public boolean admit(RestorePlan plan) throws IOException {
+        if (services.order().admit(plan).isPresent()) {
+            heldBack.add(plan.restore());
+            return false;
+        }
+        if (heldBack.remove(plan.restore())) {
+            resumeJob(plan.restore());
+        }
+        return true;
+    }
+
+    @Override
+    public Pauses pauses() {
+        return services.queue().pauses();
+    }
+
+    @Override
+    public boolean isBeingSubmitted(RestoreId restore) {
+        return submitting.contains(restore);
+    }
+
+    @Override
+    public boolean hasActiveJob(RestoreId restore) {
+        return jobs(restore).stream().anyMatch(job -> !job.state().isFinal());
+    }
+
+    @Override
+    public boolean isCanceled(RestoreId restore) {
+        List<Task> jobs = jobs(restore);
+        return !jobs.isEmpty() && jobs.stream().allMatch(ClusterRestores::wasCanceled);
+    }
+
+    /** A canceled job fails if it cannot cancel its plan. */
+    private static boolean wasCanceled(Task job) {
+        return job.state() == TaskState.CANCELED || (job.state() == TaskState.FAILED && job.cancelRequested());
+    }
+
+    @Override
+    public void ensureJob(RestoreId restore) {
+        if (isBeingSubmitted(restore) || !jobs(restore).isEmpty()) {
+            return;
+        }
+        try {
+            enqueue(restore);
+        } catch (TaskRefusedException | TaskStoreException e) {
+            LOG.warn("The job of restore {} could not be recorded yet", restore, e);
+        }
+    }
+
+    @Override
+    public void resumeJob(RestoreId restore) {
+        jobs(restore).forEach(job -> services.queue().resume(job.id()));
+    }
+
+    @Override
+    public boolean isRehearsal(RestoreId restore) {
+        return isRehearsal.test(restore);
+    }
+
+    @Override
+    public void endProtection(RestorePlan plan) {
+        services.protection().end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
+    }
+
+    private List<Task> jobs(RestoreId restore) {
+        return RestoreTask.jobs(services.queue(), restore);
+    }
+}

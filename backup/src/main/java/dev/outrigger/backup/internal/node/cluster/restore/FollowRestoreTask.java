@@ -1,0 +1,250 @@
+package dev.outrigger.backup.internal.node.cluster.restore;
+
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.RestoreTask;
+import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.operation.restore.PlannedTable;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskResult;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Follows a restore that all members of a cluster run, as a task of its coordinator. Reports the progress, cancels the plan if the job is
+ * canceled, and records the outcome. The members do not depend on this task.
+ *
+ * <p>If all members that have work left have an {@linkplain Obstacles obstacle}, the job waits like that of a single node for its store. When it
+ * may not wait any more, it fails the tables that are not live. Live tables stay in the plan until all members have put them in place.
+ */
+public final class FollowRestoreTask extends RestoreTask {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+    private static final String NO_PLAN_STORE = "The cluster's shared state (PlanStore) does not answer."
+            + " Check that a majority of the members is running and can reach each other.";
+
+    /** The job looks for obstacles once in so many poll intervals: every 10 s. */
+    private static final int POLLS_PER_CHECK = 20;
+
+    private final TaskContext task;
+    private final ClusterRestores restores;
+    private final ShardPlacement placement;
+    private final Duration pollInterval;
+    private final InstantSource clock;
+
+    /** Whether no member has work to do any more. */
+    private boolean isDone;
+
+    private Instant nextCheck = Instant.MIN;
+    private Obstacles obstacles = Obstacles.NONE;
+
+    /** Whether the restore was blocked at the last check. */
+    private boolean wasBlocked;
+
+    /**
+     * Creates an attempt.
+     *
+     * @param clock that nobody can set
+     */
+    public FollowRestoreTask(
+            JobServices services,
+            TaskContext task,
+            ClusterRestores restores,
+            ShardPlacement placement,
+            Duration pollInterval,
+            InstantSource clock) {
+        super(services, new TaskControl(task, TaskControl.Listener.NONE));
+        this.task = task;
+        this.restores = restores;
+        this.placement = placement;
+        this.pollInterval = pollInterval;
+        this.clock = clock;
+    }
+
+    @Override
+    protected TaskResult attempt() throws TaskFailure, InterruptedException {
+        boolean isProtected = false;
+        boolean failing = false;
+        while (true) {
+            control.throwIfStopped();
+            try {
+                Optional<RestorePlan> plan = plans.read(restore);
+                if (plan.isEmpty()) {
+                    return savedResult();
+                }
+                publishProgress(plan.get());
+                if (isDone) {
+                    return end(plan.get(), plan.get().outcome());
+                }
+                if (!isProtected) {
+                    protect(plan.get());
+                    waitFor(services.order().awaitedBy(plan.get()));
+                    isProtected = true;
+                }
+                if (isCheckDue() && staysBlocked(findObstacles(plan.get()))) {
+                    return waitOrGiveUp();
+                }
+                failing = false;
+            } catch (IOException e) {
+                if (!failing) {
+                    LOG.warn("The plan of restore {} cannot be read; trying again", restore, e);
+                }
+                failing = true;
+                // The job does not end without the plan store: the members would continue the restore later.
+                if (isCheckDue() && staysBlocked(true) && task.mayWait()) {
+                    throw TaskFailure.waiting(NO_PLAN_STORE, e);
+                }
+            }
+            Thread.sleep(pollInterval.toMillis());
+        }
+    }
+
+    private void publishProgress(RestorePlan plan) {
+        ClusterProgress progress = ClusterProgress.of(plan, placement);
+        isDone = progress.isDone() && !plan.isDraft(); // The request of a draft may still fail.
+        String waits = isDone || obstacles.isEmpty()
+                ? ""
+                : "waits for " + Obstacles.names(obstacles.reasons().keySet()) + "; ";
+        control.progress(TaskProgress.ofPhase(TaskControl.shortenPhase(waits + progress.phase()))
+                .shards(progress.done(), progress.total()));
+    }
+
+    private boolean isCheckDue() {
+        return !nextCheck.isAfter(clock.instant());
+    }
+
+    /** Looks for obstacles, and logs them if they concern other members than before. Tells whether they block the restore. */
+    private boolean findObstacles(RestorePlan plan) throws IOException {
+        Obstacles before = obstacles;
+        obstacles = plan.isDraft() ? Obstacles.NONE : restores.obstacles(plan);
+        if (!obstacles.isEmpty()
+                && !obstacles.reasons().keySet().equals(before.reasons().keySet())) {
+            control.log(obstacles.describe("The restore waits for"));
+            if (control.task().waits() == 0) { // From then on the queue logs it.
+                LOG.warn("{}", obstacles.describe("Restore " + restore + " waits for"));
+            }
+        }
+        publishProgress(plan);
+        return obstacles.blockAll();
+    }
+
+    /** Ends a check. Tells whether the one before has found the restore blocked too, so that a short failure costs no wait. */
+    private boolean staysBlocked(boolean isBlocked) {
+        boolean stays = wasBlocked && isBlocked;
+        wasBlocked = isBlocked;
+        nextCheck = clock.instant().plus(pollInterval.multipliedBy(POLLS_PER_CHECK));
+        return stays;
+    }
+
+    private TaskResult waitOrGiveUp() throws IOException, TaskFailure {
+        if (task.mayWait()) {
+            String reason = obstacles.describe("The restore waits for");
+            throw TaskFailure.waiting(reason + " To stop waiting, cancel the job.", new IOException(reason));
+        }
+        String reason =
+                obstacles.describe("The restore must be requested again, since it has waited longer than maxWait for");
+        LOG.warn("Restore {} has ended. {}", restore, reason);
+        Optional<RestorePlan> plan = plans.abort(restore, reason);
+        if (plan.isEmpty()) {
+            return savedResult();
+        }
+        publishProgress(plan.get());
+        return end(plan.get(), plan.get().tables().stream().map(this::outcome).toList());
+    }
+
+    /** Returns the outcome of a table, with the members that are late if it is live. */
+    private RestoredTable outcome(PlannedTable table) {
+        List<NodeAddress> late = table.pendingSwaps().stream()
+                .filter(obstacles.reasons()::containsKey)
+                .toList();
+        return new RestoredTable(
+                table.target(),
+                table.state(),
+                late.isEmpty()
+                        ? table.error()
+                        : Optional.of("The table is restored, but not yet in place on " + Obstacles.names(late)
+                                + ". Start or repair each of these members, which then finishes by itself."));
+    }
+
+    /** A cancellation ends the restore. The members continue it if this job fails unexpectedly. */
+    @Override
+    protected Optional<TaskResult> cleanUp(Throwable failure) throws IOException, TaskFailure {
+        isDone = false;
+        return control.isCanceled() ? super.cleanUp(failure) : Optional.empty();
+    }
+
+    /** If the plan store fails now, the job fails, since a table may be live. The reconciler sees that job, and cancels the plan later. */
+    @Override
+    protected Optional<RestorePlan> abort(String reason) throws TaskFailure {
+        try {
+            return plans.abort(restore, reason);
+        } catch (IOException e) {
+            throw canceledTooLate(NO_PLAN_STORE, e);
+        }
+    }
+
+    /** The plan of a restore that ends early stays until all members have done their part. Then the reconciler removes it. */
+    @Override
+    protected void release(RestorePlan plan, List<RestoredTable> tables) throws IOException {
+        if (isDone) {
+            super.release(plan, tables);
+        }
+    }
+
+    /**
+     * The progress of a restore by the members of a cluster, calculated from its plan and the placement of shards.
+     *
+     * @param phase the current step, for people
+     * @param done the number of replicas that are staged or not needed
+     * @param total the number of replicas
+     * @param isDone whether no remaining member has work to do
+     */
+    record ClusterProgress(String phase, int done, int total, boolean isDone) {
+
+        /** Calculates the progress. Unknown replicas count as not done. */
+        static ClusterProgress of(RestorePlan plan, ShardPlacement placement) {
+            int done = 0;
+            int total = 0;
+            for (PlannedTable table : plan.tables()) {
+                int staged = table.members().values().stream()
+                        .mapToInt(progress -> progress.staged().size())
+                        .sum();
+                int wanted = Replicas.of(placement, table).map(Replicas::count).orElse(staged);
+                int all = table.state().isSettled() ? staged : Math.max(staged, wanted);
+                done += staged;
+                total += all;
+            }
+            boolean isDone = LiveMembers.of(placement)
+                    .filter(liveMembers -> liveMembers.isDone(plan))
+                    .isPresent();
+            return new ClusterProgress(phase(plan, placement), done, total, isDone);
+        }
+
+        private static String phase(RestorePlan plan, ShardPlacement placement) {
+            Optional<PlannedTable> staging = plan.tables().stream()
+                    .filter(table -> !table.state().isSettled())
+                    .findFirst();
+            if (staging.isPresent()) {
+                return "table " + staging.get().target()
+                        + Replicas.of(placement, staging.get())
+                                .map(replicas -> replicas.describeMissing(staging.get()))
+                                .orElse("");
+            }
+            return plan.tables().stream()
+                    .flatMap(table -> table.pendingSwaps().stream()
+                            .map(member -> "table " + table.target() + " is live, and not yet on " + member.value()))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+}

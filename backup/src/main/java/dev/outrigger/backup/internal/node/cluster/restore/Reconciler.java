@@ -1,0 +1,355 @@
+package dev.outrigger.backup.internal.node.cluster.restore;
+
+import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.node.cluster.restore.RestoreWorkers.Kind;
+import dev.outrigger.backup.internal.operation.restore.MemberRestore;
+import dev.outrigger.backup.internal.operation.restore.OrphanedStaging;
+import dev.outrigger.backup.internal.operation.restore.PlannedTable;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.internal.operation.restore.TableState;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.RestoreContext;
+import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the restore plans of a cluster on one member. Every member has a reconciler, and none waits for another.
+ *
+ * <pre>
+ *                     each member stages its shards,              one compare-and-set           each member swaps,
+ *                     verifies and records them                   by any member                 drops the old, records that
+ *   staging ────────────────────────────────────► staged ───────────────────────────► live ──────────────────────────► done
+ *      │ ▲                                          │ │
+ *      │ └────────── replicas have moved ───────────┘ │
+ *      └───────────── corrupt, no space, canceled ────┴──► failed: each member removes its staged files
+ * </pre>
+ *
+ * <p>A live table never goes back to another state. The plan is removed when no remaining member has work to do. Its coordinator removes it
+ * after recording the outcome in its job. If the coordinator has left the cluster, any member removes it, or takes over the job if there is
+ * work left.
+ *
+ * <p>A member that the store refuses fails all tables that are not live. After any other failure it tries again, and writes the reason to the
+ * plan as its obstacle.
+ *
+ * <p>{@link #reconcile()} is called by one thread at a time.
+ */
+public final class Reconciler {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final RestoreContext context;
+    private final ShardPlacement placement;
+    private final RestorePlans plans;
+    private final Node node;
+    private final Executor others;
+    private final RestoreWorkers workers;
+    private final String errorPrefix;
+    private final MemberRestore memberRestore;
+
+    /** The restores that had a plan at the last call; empty before the first. */
+    private Optional<Set<RestoreId>> lastPlanned = Optional.empty();
+
+    private boolean orphanRemovalPending = true;
+    private boolean failing;
+
+    /**
+     * Creates the reconciler.
+     *
+     * @param staging downloads shards, with one thread for each restore
+     * @param others does all other work, for several tables at once; both executors may reject work when the node closes
+     */
+    public Reconciler(
+            RestoreContext context,
+            ShardPlacement placement,
+            Node node,
+            Executor staging,
+            Executor others,
+            InstantSource clock) {
+        this.context = context;
+        this.placement = placement;
+        this.node = node;
+        this.others = others;
+        this.plans = new RestorePlans(context.plans());
+        this.workers = new RestoreWorkers(staging, others, clock, node::nanoTime, node, node::retries);
+        this.errorPrefix = "Member " + Obstacles.names(Set.of(placement.self())) + " could not do its part. ";
+        this.memberRestore = new MemberRestore(
+                context,
+                placement.self(),
+                errorPrefix,
+                plans,
+                node,
+                table -> Replicas.of(placement, table)
+                        .map(replicas -> replicas.shardsOf(placement.self()))
+                        .orElse(Set.of()));
+    }
+
+    /**
+     * The services of the node that a reconciler needs. Called by the reconciling thread, except {@link #open}, {@link TaskControl.Listener} and
+     * {@link #endProtection}.
+     */
+    public interface Node extends TaskControl.Listener, BackupRepository.Opener {
+
+        /** Sets which tables are missing on this node until a restore brings them back. */
+        void setMissingTables(Map<RestoreId, Set<TableName>> tables);
+
+        /** Returns what repeats the requests of some work during an outage. Called by the thread of that work. */
+        default Retries retries(JobControl work) {
+            return Retries.NONE;
+        }
+
+        /** Returns the monotonic time. Called by any thread. */
+        default long nanoTime() {
+            return System.nanoTime();
+        }
+
+        /** Keeps the claims of backups up to date. Called with each listing of the plans. */
+        default void maintainClaims(RestorePlans.Listing found) throws IOException {}
+
+        /** Stops the backups that a restore overtakes. Returns false while the restore must wait for a backup. */
+        default boolean admit(RestorePlan plan) throws IOException {
+            return true;
+        }
+
+        /** Returns where the work of this node records that it pauses the host. */
+        Pauses pauses();
+
+        /** Tells whether this node is storing the plan or recording the job of a restore. */
+        boolean isBeingSubmitted(RestoreId restore);
+
+        /** Tells whether this node has a pending or running job of a restore. */
+        boolean hasActiveJob(RestoreId restore);
+
+        /** Tells whether this node's job of a restore was canceled. The plan may not be canceled yet. */
+        boolean isCanceled(RestoreId restore);
+
+        /** Creates the job of a restore that this node coordinates, if it does not exist. */
+        void ensureJob(RestoreId restore);
+
+        /** Ends the pause of the job of a restore, if it waits. Called when the restore is done. */
+        void resumeJob(RestoreId restore);
+
+        /** Tells whether this is a rehearsal that runs on this node now. It has no plan. */
+        boolean isRehearsal(RestoreId restore);
+
+        /** Called when the plan of a restore is removed: its backup can be deleted now. */
+        void endProtection(RestorePlan plan);
+    }
+
+    /** Reads all plans, and starts the work of this member. Throws nothing: the next call retries. */
+    public void reconcile() {
+        try {
+            RestorePlans.Listing found = plans.list();
+            failing = false;
+            removeOrphans(found);
+            memberRestore.forgetSettled(found.plans());
+            node.maintainClaims(found);
+            for (RestorePlan plan : found.plans()) {
+                if (plan.isDraft()) {
+                    continue;
+                }
+                // Canceled first: a table that is staged must not go live after its job has ended.
+                boolean isCanceled = isOwn(plan) && node.isCanceled(plan.restore());
+                advance(isCanceled ? plans.cancel(plan.restore()).orElse(plan) : plan);
+                reportObstacle(plan);
+            }
+            node.setMissingTables(missingTables(found));
+            cleanUp(found);
+        } catch (IOException e) {
+            if (!failing) {
+                LOG.warn("The plans of restores cannot be read or changed. The node tries again.", e);
+            }
+            failing = true;
+        }
+    }
+
+    /** Stops work that can be stopped. The next start continues it. */
+    public void stop() {
+        workers.stop();
+    }
+
+    private void removeOrphans(RestorePlans.Listing found) {
+        Set<RestoreId> planned =
+                found.plans().stream().map(RestorePlan::restore).collect(Collectors.toCollection(HashSet::new));
+        orphanRemovalPending |= lastPlanned.filter(planned::containsAll).isEmpty();
+        lastPlanned = Optional.of(Set.copyOf(planned));
+        workers.stopUnless(key -> isStagedFor(found, key));
+        planned.addAll(found.unreadable());
+        if (orphanRemovalPending && !workers.isBusyExcept(planned)) {
+            workers.forgetExcept(planned);
+            OrphanedStaging.remove(context.target(), restore -> planned.contains(restore) || node.isRehearsal(restore));
+            orphanRemovalPending = false;
+        }
+    }
+
+    private static boolean isStagedFor(RestorePlans.Listing found, Staging key) {
+        return found.plans().stream()
+                .filter(plan -> plan.restore().equals(key.restore()))
+                .flatMap(plan -> plan.table(key.table()).stream())
+                .anyMatch(table -> switch (table.state()) {
+                    case STAGING, STAGED, LIVE -> true;
+                    case FAILED, SKIPPED -> false;
+                });
+    }
+
+    private void advance(RestorePlan plan) throws IOException {
+        // Before the download, since a member of an earlier version sets a table live as soon as all have staged it.
+        boolean isAdmitted = node.admit(plan);
+        for (PlannedTable table : plan.tables()) {
+            Staging key = new Staging(plan.restore(), table.target());
+            switch (table.state()) {
+                case STAGING, STAGED -> {
+                    if (isAdmitted) {
+                        stage(plan, table, key);
+                    }
+                }
+                case LIVE -> {
+                    if (table.hasPendingSwap(placement.self())) {
+                        workers.start(key, Kind.SWAP, control -> swap(key, control));
+                    }
+                }
+                case FAILED -> {
+                    if (!workers.hasFinished(key, Kind.ABORT)) {
+                        workers.start(key, Kind.ABORT, control -> memberRestore.abort(key));
+                    }
+                }
+                case SKIPPED -> {}
+            }
+        }
+    }
+
+    /** The pause bears the id of the restore, since only the coordinator has a job for it. */
+    private void swap(Staging key, JobControl control) throws Exception {
+        new JobPauses(node.pauses(), new Pauses.Job("restore", key.restore().value())).runJob(() -> {
+            memberRestore.swap(key, control);
+            return true;
+        });
+    }
+
+    private void stage(RestorePlan plan, PlannedTable table, Staging key) throws IOException {
+        Optional<Replicas> replicas = Replicas.of(placement, table);
+        if (replicas.isEmpty()) {
+            return; // The placement is unknown now.
+        }
+        Set<Integer> local = replicas.get().shardsOf(placement.self());
+        // Checks the staged shards once in each process, even if the plan lists them: the host may have lost them
+        // meanwhile.
+        boolean staged = local.isEmpty() || workers.hasFinished(key, Kind.STAGE);
+        if (!staged || !table.progress(placement.self()).staged().containsAll(local)) {
+            workers.start(key, Kind.STAGE, control -> stageOrAbort(key, local, control));
+        } else if (replicas.get().areStaged(table) || table.state() == TableState.STAGED) {
+            // Any member may move the table to its next state; the first successful compare-and-set wins.
+            plans.update(plan.restore(), now -> now.with(table.target(), replicas.get()::advance));
+        }
+    }
+
+    private void stageOrAbort(Staging key, Set<Integer> local, JobControl control) throws IOException {
+        try {
+            memberRestore.stage(key, local, control);
+        } catch (StoreException e) {
+            if (!e.isPermanent()) {
+                control.throwIfStopped(); // That ends a wait for the store.
+                throw e;
+            }
+            LOG.warn("Restore {} ends, since the store refuses this member", key.restore(), e);
+            plans.abort(key.restore(), errorPrefix + Repositories.describe(e));
+        }
+    }
+
+    /** Compares at each call, because a member of an earlier version drops the obstacles when it writes the plan. */
+    private void reportObstacle(RestorePlan plan) throws IOException {
+        Optional<String> obstacle = workers.obstacle(plan.restore());
+        if (!obstacle.equals(plan.obstacle(placement.self()))) {
+            plans.update(plan.restore(), now -> now.withObstacle(placement.self(), obstacle));
+        }
+    }
+
+    private Map<RestoreId, Set<TableName>> missingTables(RestorePlans.Listing found) {
+        Map<RestoreId, Set<TableName>> missing = new HashMap<>();
+        for (RestorePlan plan : found.plans()) {
+            missing.put(plan.restore(), plan.isDraft() ? Set.of() : memberRestore.missingTables(plan));
+        }
+        return missing;
+    }
+
+    private void cleanUp(RestorePlans.Listing found) throws IOException {
+        Optional<LiveMembers> liveMembers = LiveMembers.of(placement);
+        if (liveMembers.isEmpty()) {
+            return;
+        }
+        for (RestorePlan plan : found.plans()) {
+            if (plan.isDraft()) {
+                cleanUpDraft(plan, liveMembers.get());
+            } else if (liveMembers.get().isDone(plan)) {
+                cleanUpDone(plan, liveMembers.get());
+            } else if (isOwn(plan) && !node.isCanceled(plan.restore())) {
+                node.ensureJob(plan.restore());
+            } else if (liveMembers.get().isCoordinatorGone(plan)) {
+                takeOver(plan);
+            }
+        }
+    }
+
+    /** Makes this member the coordinator, unless another one was faster. Without a job, nothing would limit the wait or cancel the restore. */
+    private void takeOver(RestorePlan plan) throws IOException {
+        plans.update(
+                plan.restore(),
+                now -> now.coordinator().equals(plan.coordinator()) ? now.coordinatedBy(placement.self()) : now);
+    }
+
+    private boolean isOwn(RestorePlan plan) {
+        return plan.coordinator().equals(placement.self());
+    }
+
+    /** Removes an abandoned draft. Its client never got a response. */
+    private void cleanUpDraft(RestorePlan plan, LiveMembers liveMembers) throws IOException {
+        boolean isAbandoned =
+                isOwn(plan) ? !node.isBeingSubmitted(plan.restore()) : liveMembers.isCoordinatorGone(plan);
+        if (isAbandoned
+                && plans.read(plan.restore()).filter(RestorePlan::isDraft).isPresent()) {
+            remove(plan);
+        }
+    }
+
+    private void cleanUpDone(RestorePlan plan, LiveMembers liveMembers) throws IOException {
+        boolean coordinatedHere = isOwn(plan);
+        if (coordinatedHere && !node.isBeingSubmitted(plan.restore())) {
+            node.ensureJob(plan.restore()); // The process may have ended before it recorded the job.
+            node.resumeJob(plan.restore());
+        }
+        boolean isRemovable = coordinatedHere
+                ? !node.isBeingSubmitted(plan.restore()) && !node.hasActiveJob(plan.restore())
+                : liveMembers.isCoordinatorGone(plan);
+        if (isRemovable) {
+            remove(plan);
+        }
+    }
+
+    private void remove(RestorePlan plan) throws IOException {
+        plans.remove(plan.restore());
+        try {
+            others.execute(() -> node.endProtection(plan));
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The node is closing; a cleanup ends the protection of backup {}", plan.backup(), e);
+        }
+    }
+}

@@ -1,0 +1,309 @@
+package dev.outrigger.backup.internal.node.cluster.restore;
+
+import dev.outrigger.backup.internal.job.JobAttempt;
+import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.TransferSlot;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.Excerpt;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Runs the restore work of a member, one piece at a time for each table. Failed work can start again after a backoff. Safe for use by many
+ * threads.
+ */
+final class RestoreWorkers {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    private static final int MAX_OBSTACLE_CHARS = 900;
+    private static final String SILENT =
+            "The store of backups does not answer. Check the store, and the connection of this member to it.";
+
+    private final Executor staging;
+    private final Executor others;
+    private final InstantSource clock;
+    private final TaskControl.Listener listener;
+    private final Function<JobControl, Retries> retriesOf;
+    private final LongSupplier nanoTime;
+    private final TransferSlot downloads = new TransferSlot();
+
+    /** The tables of each restore that wait for the one that is being staged. Guarded by this. */
+    private final Map<RestoreId, Deque<Work>> queued = new HashMap<>();
+
+    private final Map<Staging, Work> busy = new HashMap<>(); // guarded by this
+    private final Map<Staging, Backoff> backoffs = new HashMap<>(); // guarded by this
+    private final Set<Finished> finished = new HashSet<>(); // guarded by this
+
+    /** The last failure of each restore that has made no progress since. */
+    private final Map<RestoreId, String> obstacles = new ConcurrentHashMap<>();
+
+    /**
+     * Creates the workers. Both executors may reject work when the node closes.
+     *
+     * @param staging downloads shards, with one thread for each restore. One transfers at a time
+     * @param others does all other work, for all tables at once, because the host's work for one table may depend on another table
+     * @param listener receives the number of downloaded bytes
+     * @param retriesOf returns the retries of one piece of work
+     */
+    RestoreWorkers(
+            Executor staging,
+            Executor others,
+            InstantSource clock,
+            LongSupplier nanoTime,
+            TaskControl.Listener listener,
+            Function<JobControl, Retries> retriesOf) {
+        this.retriesOf = retriesOf;
+        this.staging = staging;
+        this.others = others;
+        this.clock = clock;
+        this.nanoTime = nanoTime;
+        this.listener = listener;
+    }
+
+    enum Kind {
+        STAGE,
+        SWAP,
+        ABORT
+    }
+
+    private record Finished(Staging key, Kind kind) {}
+
+    private record Backoff(int failures, Instant retryAt) {}
+
+    /** A piece of work for a table. */
+    @FunctionalInterface
+    interface Step {
+
+        /**
+         * Does the work.
+         *
+         * @throws JobStoppedException if it is stopped
+         * @throws Exception if it has to be tried again later
+         */
+        void run(JobControl control) throws Exception;
+    }
+
+    /** Starts work, unless other work for the table is running or has just failed. */
+    void start(Staging key, Kind kind, Step step) {
+        Work work = new Work(key, kind, step);
+        synchronized (this) {
+            Backoff backoff = backoffs.get(key);
+            if (busy.containsKey(key) || (backoff != null && backoff.retryAt().isAfter(clock.instant()))) {
+                return;
+            }
+            busy.put(key, work);
+            Deque<Work> earlier = kind == Kind.STAGE ? queued.putIfAbsent(key.restore(), new ArrayDeque<>()) : null;
+            if (earlier != null) {
+                earlier.add(work);
+                return;
+            }
+        }
+        execute(work);
+    }
+
+    private void execute(Work first) {
+        for (Optional<Work> work = Optional.of(first); work.isPresent(); work = next(first)) {
+            try {
+                (first.kind == Kind.STAGE ? staging : others).execute(work.get());
+                return;
+            } catch (RejectedExecutionException | OutOfMemoryError e) {
+                end(work.get(), false); // The node closes, or the process has no thread left.
+            }
+        }
+    }
+
+    /** Takes the table that is staged after some work. */
+    private synchronized Optional<Work> next(Work ended) {
+        if (ended.kind != Kind.STAGE) {
+            return Optional.empty();
+        }
+        Optional<Work> next =
+                Optional.ofNullable(queued.get(ended.key.restore())).map(Deque::poll);
+        if (next.isEmpty()) {
+            queued.remove(ended.key.restore());
+        }
+        return next;
+    }
+
+    /** Tells whether work has completed since the process started. */
+    synchronized boolean hasFinished(Staging key, Kind kind) {
+        return finished.contains(new Finished(key, kind));
+    }
+
+    /** Returns why the work for a restore has failed, for clients; empty if it has made progress since. */
+    synchronized Optional<String> obstacle(RestoreId restore) {
+        boolean isSilent =
+                busy.values().stream().anyMatch(work -> work.key.restore().equals(restore) && work.watch.isStalled());
+        return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.of(SILENT) : Optional.empty());
+    }
+
+    /** Stops staging for tables that are not wanted any more. */
+    synchronized void stopUnless(Predicate<Staging> wanted) {
+        busy.values().stream()
+                .filter(work -> work.kind == Kind.STAGE && !wanted.test(work.key))
+                .forEach(work -> work.stopped = true);
+    }
+
+    /** Stops all work that can be stopped. */
+    synchronized void stop() {
+        busy.values().forEach(work -> work.stopped = true);
+    }
+
+    /** Tells whether work is running for any other restore than these. */
+    synchronized boolean isBusyExcept(Set<RestoreId> restores) {
+        return busy.keySet().stream().anyMatch(key -> !restores.contains(key.restore()));
+    }
+
+    /** Removes the records of all other restores than these. */
+    synchronized void forgetExcept(Set<RestoreId> restores) {
+        finished.removeIf(done -> !restores.contains(done.key().restore()));
+        backoffs.keySet().removeIf(key -> !restores.contains(key.restore()));
+        obstacles.keySet().retainAll(restores);
+    }
+
+    private synchronized void end(Work work, boolean done) {
+        busy.remove(work.key);
+        if (done) {
+            finished.add(new Finished(work.key, work.kind));
+            backoffs.remove(work.key);
+            obstacles.remove(work.key.restore());
+        }
+    }
+
+    private synchronized void backOff(Staging key) {
+        int times = backoffs.containsKey(key) ? backoffs.get(key).failures() + 1 : 1;
+        Duration wait = Duration.ofSeconds(Math.min(MAX_BACKOFF.toSeconds(), (long) times * times));
+        backoffs.put(key, new Backoff(times, clock.instant().plus(wait)));
+    }
+
+    private static String describe(Throwable failure) {
+        return JobAttempt.describe(failure, "A step of the restore has failed");
+    }
+
+    private final class Work implements Runnable, JobControl {
+
+        private final Staging key;
+        private final Kind kind;
+        private final Step step;
+        private final StoreWatch watch;
+        private final AtomicLong doneBytes = new AtomicLong();
+        private volatile long downloadBytes;
+        private volatile boolean stopped;
+        private volatile boolean waits;
+        private volatile Retries retries = Retries.NONE;
+
+        private Work(Staging key, Kind kind, Step step) {
+            this.key = key;
+            this.kind = kind;
+            this.step = step;
+            this.watch = kind == Kind.STAGE ? new StoreWatch(nanoTime, downloads, () -> {}) : new StoreWatch(nanoTime);
+        }
+
+        @Override
+        public void run() {
+            boolean done = false;
+            try {
+                throwIfStopped();
+                retries = retriesOf.apply(this);
+                done = watch.run(() -> {
+                    step.run(this);
+                    return true;
+                });
+            } catch (JobStoppedException e) {
+                LOG.debug("Restore {}: {} of {} was stopped", key.restore(), kind, key.table());
+            } catch (Exception | OutOfMemoryError e) { // Any error of the host, the store or the plans is retried.
+                Thread.interrupted();
+                backOff(key);
+                if (kind != Kind.ABORT) { // Nobody waits for that.
+                    obstacles.put(key.restore(), Excerpt.of(describe(e), MAX_OBSTACLE_CHARS));
+                }
+                LOG.warn("Restore {}: {} of {} failed; trying again", key.restore(), kind, key.table(), e);
+            } finally {
+                watch.end();
+                end(this, done);
+                next(this).ifPresent(RestoreWorkers.this::execute);
+            }
+        }
+
+        @Override
+        public void remaining(long bytes, int shards) {
+            LOG.debug("Restore {}: table {}, {} shards, {} bytes", key.restore(), key.table(), shards, bytes);
+            downloadBytes = bytes;
+            listener.progress(0, bytes);
+        }
+
+        @Override
+        public void transferred(long bytes) {
+            if (!waits) {
+                obstacles.remove(key.restore());
+            }
+            listener.transferred(bytes);
+            listener.progress(doneBytes.addAndGet(bytes), downloadBytes);
+        }
+
+        @Override
+        public Retries retries() {
+            return retries;
+        }
+
+        @Override
+        public StoreWatch watch() {
+            return watch;
+        }
+
+        /** The coordinator learns of it from the plan. */
+        @Override
+        public void waiting(String reason) {
+            waits = true;
+            obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
+            watch.setFailing(true);
+            LOG.warn(
+                    "Restore {}: table {} waits, and then continues where it is. {}",
+                    key.restore(),
+                    key.table(),
+                    reason);
+        }
+
+        @Override
+        public void resumed() {
+            waits = false;
+            watch.setFailing(false);
+            obstacles.remove(key.restore());
+        }
+
+        @Override
+        public void log(String line) {
+            LOG.info("Restore {}: {}", key.restore(), line);
+        }
+
+        @Override
+        public void throwIfStopped() {
+            if (stopped) {
+                throw new JobStoppedException(Reason.CLOSING);
+            }
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package dev.outrigger.backup.internal.node.http;
+
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.MaintenanceService;
+import dev.outrigger.backup.internal.job.schedule.NextBackup;
+import dev.outrigger.backup.internal.job.schedule.PolicyMeaning;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.catalog.BackupPage;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementNote;
+import dev.outrigger.backup.internal.repository.BackupsBelow;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Lists the newest backups of all locations that this node knows: its roots, and those of its policies and jobs. If one fails, the others are
+ * listed. Waits only a short time for the slowest; after that, its last answer is used, so that a location with very many files is shown too.
+ * Safe for use by many threads.
+ */
+public final class BackupOverview {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How long a request waits for the slowest location. */
+    private static final int MAX_WAIT_SECONDS = 3;
+
+    /** Jobs of the past can have written to hundreds of locations. */
+    private static final int MAX_THREADS = 16;
+
+    private static final Comparator<Found> NEWEST_FIRST =
+            Comparator.comparing(found -> found.entry().timestamp().orElse(Instant.MIN), Comparator.reverseOrder());
+
+    private final MaintenanceService maintenance;
+    private final Supplier<Set<Location>> locations;
+    private final Supplier<Node> node;
+    private final Runnable locationFailed;
+    private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
+    private final SearchesBelow below;
+    private final RecentListings recent;
+
+    /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
+    private final Map<Query, CompletableFuture<Listing>> running = new ConcurrentHashMap<>();
+
+    private final Map<Location, Answer> lastAnswers = new ConcurrentHashMap<>();
+
+    /** The locations that have failed last time. The status page asks every few seconds, and the log has each outage once. */
+    private final Set<Location> failing = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param locations returns the known locations
+     * @param locationFailed called when a location begins to fail
+     */
+    public BackupOverview(
+            JobServices services,
+            MaintenanceService maintenance,
+            Supplier<Set<Location>> locations,
+            Supplier<Node> node,
+            Runnable locationFailed) {
+        this.maintenance = maintenance;
+        this.locations = locations;
+        this.node = node;
+        this.locationFailed = locationFailed;
+        this.below = new SearchesBelow(services.repositories(), services.nanoTime(), threads);
+        this.recent = new RecentListings(services.repositories(), services.nanoTime());
+    }
+
+    /**
+     * What a reader must know about this node to judge its backups.
+     *
+     * @param nextBackup when the next scheduled backup is due on this node
+     * @param paused whether schedules and retention rules are paused
+     * @param policies what each policy means
+     * @param restoredAt when the last restore has completed that was requested from this node, or when it has learned of one by the backup tool
+     */
+    public record Node(
+            WriterName writer,
+            Optional<NextBackup> nextBackup,
+            boolean paused,
+            List<PolicyMeaning> policies,
+            Optional<Instant> restoredAt,
+            Optional<ReplacementNote> note) {}
+
+    /** A backup, and the page that has more about it. */
+    record Found(BackupEntry entry, BackupPage page) {}
+
+    /**
+     * The newest backups of all locations.
+     *
+     * @param backups the newest first; those with a corrupt manifest last
+     * @param truncated whether there are more
+     * @param locations why the backups at a location could not be listed now; empty if they were
+     * @param below searched for only if there are no backups
+     */
+    record Result(
+            List<Found> backups,
+            boolean truncated,
+            TreeMap<String, Optional<String>> locations,
+            BackupsBelow below,
+            Node node) {}
+
+    private record Query(Location location, int limit, boolean cached) {}
+
+    /** @param at when the answer came, in nanoseconds */
+    private record Answer(BackupPage page, long at) {
+
+        long ageSeconds() {
+            return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - at);
+        }
+    }
+
+    /**
+     * The backups at one location.
+     *
+     * @param error why they could not be listed now, for people
+     * @param page empty if they are unknown
+     */
+    record Listing(Location location, Optional<String> error, Optional<BackupPage> page) {}
+
+    /** Searches below a location that a client has named. */
+    BackupsBelow below(Location location) {
+        return below.now(location);
+    }
+
+    /** @param cached whether the client accepts {@link RecentListings} */
+    Result list(int limit, boolean cached) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
+        List<Location> answering = new ArrayList<>();
+        List<Found> backups = new ArrayList<>();
+        boolean truncated = false;
+        TreeMap<String, Optional<String>> errors = new TreeMap<>();
+        for (Listing listing : listEach(cached ? recent.sharedLimit(limit) : limit, cached, deadline)) {
+            errors.put(listing.location().toString(), listing.error());
+            if (listing.error().isEmpty()) {
+                answering.add(listing.location());
+            }
+            if (listing.page().isPresent()) {
+                BackupPage page = listing.page().get();
+                truncated |= page.truncated();
+                page.backups().forEach(entry -> backups.add(new Found(entry, page)));
+            }
+        }
+        backups.sort(NEWEST_FIRST);
+        return new Result(
+                backups.subList(0, Math.min(limit, backups.size())),
+                truncated || backups.size() > limit,
+                errors,
+                backups.isEmpty() ? below.recent(answering, cached, deadline) : BackupsBelow.NONE,
+                node.get());
+    }
+
+    /** Lists the newest backups of each location. */
+    private List<Listing> listEach(int limit, boolean cached, long deadline) throws IOException {
+        Map<Location, CompletableFuture<Listing>> answers = new LinkedHashMap<>();
+        for (Location location : locations.get()) {
+            answers.put(
+                    location,
+                    running.computeIfAbsent(
+                            new Query(location, limit, cached),
+                            query -> CompletableFuture.supplyAsync(() -> answer(query), threads)));
+        }
+        List<Listing> listings = new ArrayList<>();
+        for (Map.Entry<Location, CompletableFuture<Listing>> answer : answers.entrySet()) {
+            listings.add(await(answer.getKey(), answer.getValue(), deadline));
+        }
+        return listings;
+    }
+
+    private Listing answer(Query query) {
+        try {
+            Location location = query.location();
+            Optional<Listing> kept = query.cached() ? recent.find(location, query.limit()) : Optional.empty();
+            return kept.orElseGet(() -> recent.renew(location, query.limit(), () -> list(location, query.limit())));
+        } finally {
+            running.remove(query);
+        }
+    }
+
+    private Listing list(Location location, int limit) {
+        try {
+            BackupPage page = maintenance.list(location, limit, Optional.empty());
+            lastAnswers.put(location, new Answer(page, System.nanoTime()));
+            failing.remove(location);
+            return new Listing(location, Optional.empty(), Optional.of(page));
+        } catch (IOException e) {
+            if (failing.add(location)) {
+                locationFailed.run();
+                LOG.warn("The backups at {} cannot be listed", location, e);
+            }
+            return new Listing(location, Optional.of(Repositories.describe(e)), Optional.empty());
+        } catch (RejectedRequestException e) { // A job of the past, at a location that is not allowed any more.
+            return new Listing(location, Optional.ofNullable(e.getMessage()), Optional.empty());
+        }
+    }
+
+    private Listing await(Location location, CompletableFuture<Listing> answer, long deadline) throws IOException {
+        try {
+            return answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            return last(location);
+        } catch (InterruptedException e) {
+            throw Interrupts.toIoException(e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("unexpected failure", e);
+        }
+    }
+
+    private Listing last(Location location) {
+        Optional<Answer> last = Optional.ofNullable(lastAnswers.get(location));
+        String instead = last.map(answer -> "The list shows its backups of " + answer.ageSeconds() + " s ago.")
+                .orElse("Name it in the parameter location to wait longer.");
+        return new Listing(
+                location,
+                Optional.of("The location has not answered within " + MAX_WAIT_SECONDS + " s. " + instead),
+                last.map(Answer::page));
+    }
+}

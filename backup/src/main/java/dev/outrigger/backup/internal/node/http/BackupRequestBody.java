@@ -1,0 +1,54 @@
+package dev.outrigger.backup.internal.node.http;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.http.JsonBody;
+import dev.outrigger.http.Request;
+import dev.outrigger.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The fields that the bodies of all backup requests share.
+ *
+ * @param id of the backup
+ * @param location of the backup
+ * @param tables by name, in the requested order; empty for all tables
+ * @param rule that may delete the backup; empty if only an operator may
+ */
+public record BackupRequestBody(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule) {
+
+    private static final int MAX_TABLES = 10_000;
+
+    public BackupRequestBody {
+        tables = List.copyOf(tables);
+        if (tables.size() > MAX_TABLES) {
+            throw new IllegalArgumentException("table_names: " + tables.size() + " (expected: <= " + MAX_TABLES + ")");
+        }
+    }
+
+    static BackupRequestBody of(Request request) throws RejectedRequestException {
+        JsonObject body = object(request);
+        return new BackupRequestBody(
+                BackupId.ofClient(body.string("backup_id")),
+                Repositories.parseLocation(body.string("location")),
+                tables(body),
+                body.optionalString("rule").map(RuleName::new));
+    }
+
+    /** Returns the body as a JSON object. Its media type is already checked. */
+    public static JsonObject object(Request request) {
+        return JsonBody.read(request, body -> body);
+    }
+
+    static List<TableName> tables(JsonObject body) {
+        return body.optionalStrings("table_names").orElse(List.of()).stream()
+                .map(TableName::new)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.outrigger.backup.internal.node.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.BackupJson;
+import dev.outrigger.backup.internal.job.BackupService;
+import dev.outrigger.backup.internal.job.SavedOutcome;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.http.Method;
+import dev.outrigger.http.Operation;
+import dev.outrigger.http.Problem;
+import dev.outrigger.http.Request;
+import dev.outrigger.http.Response;
+import dev.outrigger.http.Route;
+import dev.outrigger.json.JsonSchema;
+import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Serves {@code POST /backup} below the prefix of the admin API: makes a backup, and responds when the backup has ended. */
+public final class BackupRoutes {
+
+    public static final String TAG = "backups";
+
+    static final String NOT_ALLOWED = "The location is outside the allowed roots.";
+    static final String NO_BACKUP = "The backup does not exist. If it was deleted, the error says when and why.";
+    static final String STORE_REFUSES =
+            "The store refuses the request, and a retry does not help. The response has the reason.";
+    static final String NO_STORE = "The node is starting or draining, or the store does not answer.";
+
+    private static final JsonSchema TABLE = JsonSchema.object()
+            .field("name", JsonSchema.string())
+            .field("status", JsonSchema.enumOf(TableStatus.values()))
+            .field("error", JsonSchema.string().nullable());
+
+    private static final JsonSchema OUTCOME = JsonSchema.object()
+            .field("backup_id", JsonSchema.string())
+            .field("job_id", JsonSchema.string())
+            .field("tables", JsonSchema.listOf(TABLE))
+            .field("status", JsonSchema.enumOf("completed", "partial", "failed", "running"))
+            .optional("omitted", JsonSchema.integer(1, Integer.MAX_VALUE))
+            .optional("error", JsonSchema.string())
+            .optional("size_bytes", JsonSchema.integer())
+            .optional("added_bytes", JsonSchema.integer())
+            .optional("series", JsonSchema.string())
+            .optional("read_bytes", JsonSchema.integer())
+            .optional("locked_until", JsonSchema.time())
+            .optional("warnings", JsonSchema.listOf(JsonSchema.string()))
+            .named("BackupOutcome");
+
+    private static final JsonSchema REQUEST = JsonSchema.object()
+            .field("backup_id", JsonSchema.string())
+            .field("location", JsonSchema.string())
+            .optional("table_names", JsonSchema.listOf(JsonSchema.string()))
+            .optional("rule", JsonSchema.string());
+
+    private static final Operation OPERATION = Operation.of(TAG)
+            .details("The job continues if the client disconnects. If the request names a retention rule, that rule may"
+                    + " delete the backup later. Otherwise it stays until an operator deletes it.")
+            .query("wait", JsonSchema.integer(0, 3600), "Seconds to wait for the end of the job. Default: 600.")
+            .header("Prefer", JsonSchema.string(), "respond-async is the same as wait=0.")
+            .requestBody(REQUEST)
+            .responses(
+                    200,
+                    "The backup exists, with all tables or some. omitted counts tables that this response does not list.",
+                    Response.JSON,
+                    OUTCOME)
+            .responses(202, "The backup is still running.", Response.JSON, OUTCOME)
+            .responses(500, "All tables failed, and there is no backup.", Response.JSON, OUTCOME)
+            .error(400, "The request is malformed.")
+            .error(403, NOT_ALLOWED)
+            .error(404, "A table does not exist.")
+            .error(409, "A backup with this id exists, or is being written, or the node lacks its recipients.")
+            .error(501, "The store does not support conditional writes.")
+            .error(502, STORE_REFUSES)
+            .error(503, NO_STORE)
+            .error(507, "There is not enough free space.");
+
+    private BackupRoutes() {}
+
+    public static List<Route> of(BackupService service, JobResponse jobResponse, SidecarContext sidecar) {
+        return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/backup")
+                .summary("Creates a backup")
+                .describedBy(OPERATION)
+                .handledBy(ErrorMapping.wrap(request -> backup(request, service, jobResponse))));
+    }
+
+    private static Response backup(Request request, BackupService service, JobResponse jobResponse)
+            throws IOException, RejectedRequestException {
+        Duration wait = JobResponse.waitTime(request);
+        BackupRequestBody body = ErrorMapping.parse(() -> BackupRequestBody.of(request));
+        jobResponse.requireAccepting();
+        request.notes().operation("backup " + body.id()).backend(body.location().toString());
+        Task job = service.submit(body.id(), body.location(), body.tables(), body.rule());
+        return jobResponse.respond(
+                job.id(),
+                wait,
+                ended -> ended(body.id(), ended),
+                () -> jobResponse.accepted(job, BackupJson.running(body.id(), job.id())));
+    }
+
+    private static Response ended(BackupId id, Task job) {
+        if (job.state() == TaskState.COMPLETED) {
+            return Response.json(200, job.result().json().orElse("{}").getBytes(UTF_8));
+        }
+        SavedOutcome outcome = SavedOutcome.of(job);
+        if (job.state() == TaskState.FAILED && outcome.isConflict()) {
+            throw Problem.of(409, job.lastError().orElse("The id of the backup is taken. Choose another one."))
+                    .asException();
+        }
+        byte[] document = outcome.document().map(text -> text.getBytes(UTF_8)).orElseGet(() -> failed(id, job));
+        return Response.json(500, document);
+    }
+
+    /** Returns the document of a backup of which only the job's error is known. */
+    private static byte[] failed(BackupId id, Task job) {
+        String error =
+                job.state() == TaskState.CANCELED ? "canceled" : job.lastError().orElse("The job has failed.");
+        List<TableName> tables = BackupRequest.decode(job.payload()).tables();
+        return BackupJson.failed(id, job.id(), tables, error);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.outrigger.backup.internal.node.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.job.queue.TaskCodec;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.Task;
+import java.util.Optional;
+
+/** Writes a task as JSON, without its payload and the saved state of its handler. Clients see it as a job. */
+public final class JobJson {
+
+    private JobJson() {}
+
+    /** Returns the whole document. */
+    public static byte[] of(Task task) {
+        return JsonWriter.object(json -> write(json, task));
+    }
+
+    /** Writes the fields of the document. */
+    static void write(JsonWriter json, Task task) {
+        write(json, task, task.result().json());
+    }
+
+    /**
+     * Writes the fields of the document.
+     *
+     * @param result the result to show, as JSON
+     */
+    static void write(JsonWriter json, Task task, Optional<String> result) {
+        json.field("id", task.id().value())
+                .field("type", task.type())
+                .field("state", task.state().label())
+                .field("priority", task.priority())
+                .field("attempts", task.attempts())
+                .field("max_attempts", task.maxAttempts())
+                .field("waits", task.waits())
+                .object("progress", TaskCodec.progressFields(task.progress()))
+                .field("last_error", task.lastError().orElse(null))
+                .field("created_at", task.createdAt())
+                .field("updated_at", task.updatedAt())
+                .field("finished_at", task.finishedAt().orElse(null))
+                .encodedField("result", result.orElse("null").getBytes(UTF_8));
+    }
+}

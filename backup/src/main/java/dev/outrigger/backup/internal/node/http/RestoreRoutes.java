@@ -1,0 +1,162 @@
+package dev.outrigger.backup.internal.node.http;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.BackupJson;
+import dev.outrigger.backup.internal.job.MaintenanceService;
+import dev.outrigger.backup.internal.job.RestoreService;
+import dev.outrigger.backup.internal.operation.restore.DryRun;
+import dev.outrigger.backup.internal.operation.restore.RestoreMode;
+import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.http.Method;
+import dev.outrigger.http.Operation;
+import dev.outrigger.http.Request;
+import dev.outrigger.http.Response;
+import dev.outrigger.http.Route;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonSchema;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.task.Task;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Serves {@code POST /restore} below the prefix of the admin API: validates the request, and then restores tables in the background. */
+public final class RestoreRoutes {
+
+    private static final JsonSchema TABLE = JsonSchema.object()
+            .field("name", JsonSchema.string())
+            .field("status", JsonSchema.enumOf("triggered", "skipped", "failed"))
+            .field("error", JsonSchema.string().nullable())
+            .optional("replaces", JsonSchema.bool());
+
+    private static final JsonSchema OUTCOME = JsonSchema.object()
+            .field("job_id", JsonSchema.string().nullable())
+            .field("tables", JsonSchema.listOf(TABLE))
+            .field("status", JsonSchema.enumOf("triggered", "checked"))
+            .optional("download_bytes", JsonSchema.integer())
+            .optional("restored_bytes", JsonSchema.integer())
+            .optional("usable_bytes", JsonSchema.integer().nullable())
+            .optional("estimated_seconds", JsonSchema.integer().nullable())
+            .optional("warnings", DestructiveRequest.WARNINGS)
+            .named("RestoreOrdered");
+
+    private static final JsonSchema DRY_RUN = JsonSchema.enumOf("files", "metadata", "data", "true", "false");
+
+    private static final JsonSchema REQUEST = JsonSchema.object()
+            .field("backup_id", JsonSchema.string())
+            .field("location", JsonSchema.string())
+            .optional("table_names", JsonSchema.listOf(JsonSchema.string()))
+            .optional("restore_mode", JsonSchema.enumOf(RestoreMode.values()))
+            .optional("rename", JsonSchema.mapOf(JsonSchema.string()))
+            .optional("dry_run", JsonSchema.anyOf(JsonSchema.bool(), DRY_RUN));
+
+    private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
+            .query(
+                    "dry_run",
+                    DRY_RUN,
+                    "Restores nothing. Checks the files, also the metadata, or all data. true means metadata.")
+            .requestBody(REQUEST)
+            .details(
+                    "A dry run also reports which tables the restore would replace on this node, the size of the download, and the"
+                            + " estimated duration. In a cluster, warnings name the members that the restore would wait for."
+                            + " Warnings also name the files that backups leave out and that the restore would delete with the replaced table.")
+            .responses(200, "The dry run found no problem.", Response.JSON, OUTCOME)
+            .responses(202, "The job is accepted.", Response.JSON, OUTCOME)
+            .error(400, DestructiveRequest.REFUSED + " This status is also returned if a table is not in the backup.")
+            .error(403, BackupRoutes.NOT_ALLOWED)
+            .error(404, BackupRoutes.NO_BACKUP)
+            .error(409, "A table exists or is in use, or the backup is being deleted, or is archived.")
+            .error(
+                    422,
+                    "The backup is damaged, has another signature, another product or a newer format, or the node lacks its key.")
+            .error(502, BackupRoutes.STORE_REFUSES)
+            .error(503, BackupRoutes.NO_STORE)
+            .error(507, "There is not enough free space for the restore.");
+
+    private final RestoreService service;
+    private final MaintenanceService maintenance;
+    private final JobResponse jobResponse;
+
+    private RestoreRoutes(RestoreService service, MaintenanceService maintenance, JobResponse jobResponse) {
+        this.service = service;
+        this.maintenance = maintenance;
+        this.jobResponse = jobResponse;
+    }
+
+    public static List<Route> of(
+            RestoreService service, MaintenanceService maintenance, JobResponse jobResponse, SidecarContext sidecar) {
+        RestoreRoutes routes = new RestoreRoutes(service, maintenance, jobResponse);
+        return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/restore")
+                .summary("Restores tables from a backup")
+                .describedBy(OPERATION)
+                .handledBy(ErrorMapping.wrap(routes::restore)));
+    }
+
+    private Response restore(Request request) throws Exception {
+        DestructiveRequest checked = DestructiveRequest.of(request, OPERATION);
+        Optional<DryRun> depth = checked.depth();
+        RestoreRequest restore = ErrorMapping.parse(() -> read(BackupRequestBody.object(request)));
+        jobResponse.requireAccepting();
+        request.notes()
+                .operation("restore " + restore.backup())
+                .backend(restore.location().toString());
+        if (depth.isPresent()) {
+            return dryRun(restore, depth.get(), checked);
+        }
+        RestoreService.SubmittedRestore submitted = service.submit(restore);
+        Task job = submitted.job();
+        return jobResponse.accepted(
+                job,
+                BackupJson.restore(
+                        Optional.of(job.id()),
+                        submitted.tables(),
+                        "triggered",
+                        checked.withWarnings(submitted.warnings())::writeWarnings));
+    }
+
+    private Response dryRun(RestoreRequest restore, DryRun depth, DestructiveRequest checked) throws Exception {
+        RestoreService.CheckedRestore found = service.dryRun(restore, depth);
+        JsonWriter.Part warnings = checked.withWarnings(found.warnings())::writeWarnings;
+        if (depth != DryRun.DATA) {
+            return Response.json(
+                    200, BackupJson.dryRun(Optional.empty(), found.preview(), found.estimate(), "checked", warnings));
+        }
+        Task job = maintenance.verify(restore.backup(), restore.location());
+        return jobResponse.accepted(
+                job,
+                BackupJson.dryRun(Optional.of(job.id()), found.preview(), found.estimate(), "triggered", warnings));
+    }
+
+    /** Refuses a list that is empty by mistake: it would replace all tables instead of some. */
+    private static RestoreRequest read(JsonObject body) throws RejectedRequestException {
+        List<TableName> tables = BackupRequestBody.tables(body);
+        RestoreMode mode = body.optionalString("restore_mode")
+                .map(word -> ErrorMapping.constant(
+                        "restore_mode", word, RestoreMode.values(), "fail_if_exists, skip_if_exists or overwrite"))
+                .orElse(RestoreMode.FAIL_IF_EXISTS);
+        if (mode == RestoreMode.OVERWRITE && tables.isEmpty() && body.has("table_names")) {
+            throw ErrorMapping.malformed("table_names: empty (expected: names, or no such field for all tables)");
+        }
+        return new RestoreRequest(
+                BackupId.ofClient(body.string("backup_id")),
+                Repositories.parseLocation(body.string("location")),
+                tables,
+                mode,
+                renamed(body));
+    }
+
+    private static Map<TableName, TableName> renamed(JsonObject body) {
+        Map<TableName, TableName> renamed = new HashMap<>();
+        body.optionalObject("rename").ifPresent(names -> {
+            for (String name : names.names()) {
+                renamed.put(new TableName(name), new TableName(names.string(name)));
+            }
+        });
+        return renamed;
+    }
+}

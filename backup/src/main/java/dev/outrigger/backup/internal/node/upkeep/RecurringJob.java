@@ -1,0 +1,157 @@
+package dev.outrigger.backup.internal.node.upkeep;
+
+import dev.outrigger.backup.internal.job.GcTask;
+import dev.outrigger.backup.internal.job.queue.Backoff;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A job of the upkeep that recurs at one location. Tells from the records of jobs whether it keeps failing, so a restart changes nothing.
+ * That often shows long before the job is overdue, and retention has no deadline.
+ *
+ * @param name for people
+ * @param failures how many in a row are a stoppage
+ * @param scheduled empty for retention
+ */
+record RecurringJob(String type, String name, Location location, int failures, Optional<ScheduledJob> scheduled) {
+
+    /** Jobs that have waited in vain count only after so long. The store may come back, and the check of locations reports it meanwhile. */
+    private static final Duration MAX_OUTAGE = Duration.ofHours(6);
+
+    /** After one failure of a verification or a rehearsal, the next run often has another backup, or more space. */
+    private static final int SCHEDULED_FAILURES = 2;
+
+    /** Retention has no schedule of its own, and the next backup may be days away, or the job of another member. */
+    private static final Duration RETENTION_RETRY = Duration.ofMinutes(30);
+
+    static List<RecurringJob> of(BackupPolicies policies) {
+        List<RecurringJob> all = new ArrayList<>();
+        for (BackupPolicy policy : policies.policies()) {
+            Location at = Location.parse(policy.location());
+            if (policies.retention(at).isPresent()) {
+                all.add(new RecurringJob(GcTask.TYPE, "Retention", at, 1, Optional.empty()));
+            }
+            for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.SCRUB, ScheduledJob.Kind.PROVE)) {
+                if (kind.scheduleIn(policy).isPresent()) {
+                    all.add(new RecurringJob(
+                            kind.label(),
+                            "The scheduled " + kind.noun(),
+                            at,
+                            SCHEDULED_FAILURES,
+                            Optional.of(new ScheduledJob(kind, at))));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** @param settledUntil failures before this time do not count */
+    Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
+        return repeatedFailure(newestFirst, settledUntil, names)
+                .or(() -> unfinished(newestFirst)
+                        .filter(RecurringJob::hasWaitedLong)
+                        .findFirst()
+                        .map(job -> new Stoppage(
+                                name + " at " + location + " has waited for more than " + MAX_OUTAGE.toHours()
+                                        + " hours. " + job.lastError().orElseThrow(),
+                                "Job " + job.id() + " continues by itself when the cause is repaired")));
+    }
+
+    Stream<Task> unfinished(Collection<Task> newestFirst) {
+        return runs(newestFirst.stream().filter(job -> !job.state().isFinal()).toList());
+    }
+
+    /** Tells whether this is retention, and its last job has failed a while ago. */
+    boolean needsCollection(Collection<Task> newestFirst, Instant now) {
+        return type.equals(GcTask.TYPE)
+                && runs(newestFirst)
+                        .findFirst()
+                        .filter(job -> job.state() == TaskState.FAILED
+                                && Duration.between(endOf(job), now).abs().compareTo(RETENTION_RETRY) >= 0)
+                        .isPresent();
+    }
+
+    private Optional<Stoppage> repeatedFailure(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
+        List<Task> failed = failedInARow(newestFirst).stream()
+                .filter(job -> !endOf(job).isBefore(settledUntil))
+                .toList();
+        if (failed.isEmpty()) {
+            return Optional.empty();
+        }
+        Task newest = failed.get(0);
+        Instant since = endOf(failed.get(failed.size() - 1));
+        boolean lasts =
+                hasWaitedLong(newest) || Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
+        if (!lasts && failed.stream().filter(job -> !hasWaitedInVain(job)).count() < failures) {
+            return Optional.empty();
+        }
+        return Optional.of(new Stoppage(
+                name + " at " + location + " has failed each time on this node since "
+                        + since.truncatedTo(ChronoUnit.SECONDS) + ". "
+                        + newest.lastError().orElse("The log has the reason"),
+                "When the cause is repaired, send " + names.adminRequest("POST", "/jobs/" + newest.id() + "/retry")
+                        + ", or wait for the next scheduled job"));
+    }
+
+    /** Returns the jobs whose records must stay: a weekly job would leave the history between two runs. */
+    Stream<TaskId> jobsToKeep(Collection<Task> newestFirst) {
+        List<Task> failed = failedInARow(newestFirst);
+        return IntStream.range(0, failed.size())
+                .filter(i -> i < failures || i == failed.size() - 1)
+                .mapToObj(i -> failed.get(i).id());
+    }
+
+    private List<Task> failedInARow(Collection<Task> newestFirst) {
+        Optional<Task> success = runs(newestFirst)
+                .filter(job -> job.state() == TaskState.COMPLETED)
+                .findFirst();
+        return runs(newestFirst)
+                .filter(job -> job.state() == TaskState.FAILED
+                        && success.map(last -> follows(job, last)).orElse(true))
+                .toList();
+    }
+
+    /** The task that leaves out a run was recorded before the job of the run before it, so its end counts too. */
+    private boolean follows(Task failed, Task success) {
+        return failed.id().compareTo(success.id()) > 0
+                || (!failed.type().equals(type) && endOf(failed).isAfter(endOf(success)));
+    }
+
+    private Stream<Task> runs(Collection<Task> newestFirst) {
+        return newestFirst.stream()
+                .filter(job -> job.type().equals(type)
+                        ? BackupScheduler.doesScheduledWork(job, location)
+                        : BackupScheduler.hasLeftOut(job, type, location));
+    }
+
+    private static boolean hasWaitedLong(Task job) {
+        return job.lastError().filter(StoreException::describesWait).isPresent()
+                && Backoff.totalWait(job.waits()).compareTo(MAX_OUTAGE) > 0;
+    }
+
+    private static boolean hasWaitedInVain(Task job) {
+        return job.waits() > 0
+                || job.lastError().filter(StoreException::describesWait).isPresent();
+    }
+
+    private static Instant endOf(Task job) {
+        return job.finishedAt().orElseThrow();
+    }
+}

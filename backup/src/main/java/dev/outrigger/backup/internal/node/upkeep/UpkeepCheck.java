@@ -1,0 +1,182 @@
+package dev.outrigger.backup.internal.node.upkeep;
+
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.MaintenanceService;
+import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
+import dev.outrigger.backup.internal.job.queue.TaskStoreException;
+import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
+import dev.outrigger.backup.internal.operation.create.TableWriter;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthCheck;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.text.Sentences;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * The check {@code backup-upkeep}: fails while there is a {@link Stoppage} at a location with a policy. Not critical, since the node serves
+ * its data all the same. It stores nothing: the location and the records of jobs tell it everything again after a restart. Safe for use by
+ * many threads.
+ */
+public final class UpkeepCheck implements HealthCheck {
+
+    /** The name of the check. */
+    public static final String NAME = "backup-upkeep";
+
+    /** The options of the check. */
+    public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
+
+    /** Enough for a small directory, and well below the timeout of the check. The next call has the result of a slower survey. */
+    private static final Duration PATIENCE = Duration.ofMillis(100);
+
+    /** With the closing sentence, this is below the length at which the action of a result is cut. */
+    private static final int MAX_ACTION_CHARS = 950;
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final JobServices services;
+    private final List<SurveyedLocation> locations;
+    private final List<RecurringJob> unlessPaused;
+    private final BooleanSupplier started;
+    private final LostTables lostTables;
+    private final MaintenanceService maintenance;
+    private final JobDeadlines deadlines;
+    private final HangingJobs hanging = new HangingJobs();
+
+    /**
+     * Starts nothing.
+     *
+     * @param roots the writable ones. A node without a policy looks there whether its settings were forgotten
+     * @param started tells whether the node runs jobs
+     */
+    public UpkeepCheck(
+            JobServices services,
+            MaintenanceService maintenance,
+            JobDeadlines deadlines,
+            TableWriter writer,
+            List<Location> roots,
+            BooleanSupplier started) {
+        this.services = services;
+        this.maintenance = maintenance;
+        this.deadlines = deadlines;
+        this.lostTables = new LostTables(() -> writer.tables(services.backup()));
+        List<Location> ofPolicies = services.policies().locations();
+        this.locations = (ofPolicies.isEmpty() ? roots : ofPolicies)
+                .stream()
+                        .map(location -> new SurveyedLocation(location, services, lostTables))
+                        .toList();
+        this.unlessPaused = RecurringJob.of(services.policies());
+        this.started = started;
+    }
+
+    /** Returns the jobs whose records the check needs, beyond the history of the queue. */
+    public static Set<TaskId> jobsToKeep(BackupPolicies policies, Collection<Task> newestFirst) {
+        return RecurringJob.of(policies).stream()
+                .flatMap(job -> job.jobsToKeep(newestFirst))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public HealthResult check() {
+        if (started.getAsBoolean()) {
+            locations.forEach(SurveyedLocation::startIfDue);
+        }
+        Interrupts.join(threads(), PATIENCE);
+        lostTables.askIfDue();
+        List<Stoppage> stoppages = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (SurveyedLocation each : locations) {
+            each.stoppages().ifPresentOrElse(stoppages::addAll, () -> notes.add(each.location() + " is not read yet"));
+        }
+        stoppages.addAll(checkJobs());
+        HealthResult result = stoppages.isEmpty()
+                ? HealthResult.healthy()
+                : HealthResult.unhealthy(Sentences.join(
+                                stoppages.stream().map(Stoppage::cause).toArray(String[]::new)))
+                        .withAction(action(stoppages));
+        return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
+    }
+
+    /** Returns as many whole remedies as an action can have. A cut would break the requests that they name. */
+    private static String action(List<Stoppage> stoppages) {
+        String action = "";
+        for (String remedy : stoppages.stream().map(Stoppage::remedy).distinct().toList()) {
+            String longer = Sentences.join(action, remedy);
+            if (!action.isEmpty() && longer.length() > MAX_ACTION_CHARS) {
+                return Sentences.join(action, "The check then names the next step.");
+            }
+            action = longer;
+        }
+        return action;
+    }
+
+    /** Also repeats retention that has failed. */
+    private List<Stoppage> checkJobs() {
+        List<RecurringJob> recurring = services.policies().paused() ? List.of() : unlessPaused;
+        Collection<Task> jobs = services.queue().tasks();
+        Instant now = services.backup().clock().instant();
+        List<Stoppage> found = new ArrayList<>(
+                hanging.find(recurring, jobs, services.nanoTime().getAsLong()));
+        for (RecurringJob job : recurring) {
+            Instant settledUntil = job.scheduled().map(deadlines::settledUntil).orElse(Instant.EPOCH);
+            Optional<Stoppage> failing =
+                    job.stoppage(jobs, settledUntil, services.backup().names().get());
+            failing.ifPresent(found::add);
+            job.scheduled()
+                    .flatMap(deadlines::overdue)
+                    .filter(overdue -> overdue.isUnfinished() || failing.isEmpty())
+                    .ifPresent(overdue -> found.add(new Stoppage(overdue.cause(), overdue.remedy())));
+            if (started.getAsBoolean() && job.needsCollection(jobs, now)) {
+                try {
+                    maintenance.submitGcOnce(job.location());
+                } catch (TaskRefusedException | TaskStoreException e) {
+                    // The check of the state directory reports it, and the next call tries again.
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Tells whether the host has none of the tables of this writer's backups. That does not fail the check. Does not block. */
+    public boolean areTablesLost() {
+        return lostTables.areLost();
+    }
+
+    /** Called after a request that may have ended a stoppage without a job. Does not block. */
+    public void operatorHasActed() {
+        locations.forEach(SurveyedLocation::repeatIfStopped);
+    }
+
+    private List<Thread> threads() {
+        return locations.stream()
+                .flatMap(location -> location.running().stream())
+                .toList();
+    }
+
+    /**
+     * Ends the surveys.
+     *
+     * @param closeStores ends requests that hang
+     */
+    public void close(Runnable closeStores) {
+        locations.forEach(SurveyedLocation::close);
+        lostTables.close();
+        List<Thread> threads = new ArrayList<>(threads());
+        threads.forEach(Thread::interrupt);
+        lostTables.running().ifPresent(threads::add);
+        closeStores.run();
+        Interrupts.join(threads, CLOSE_TIMEOUT);
+    }
+}

@@ -1,0 +1,372 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.Stamp;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.repository.Answer;
+import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.FileRemoval;
+import dev.outrigger.backup.internal.repository.WriterIndex;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.series.BaseCache;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
+import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One attempt at writing a backup. A job makes further attempts until one succeeds.
+ *
+ * <pre>
+ *   manifest exists? ──► lock ──► each table: snapshot ──► shards ──► metadata ──► check all files ──► manifest ──► delete the lock
+ *        │ own                         │ failure: remove the table, continue with the next                │ one conditional write
+ *        └────────────────────────────────────────────────────────────────────────► done                  └ commits the backup
+ * </pre>
+ *
+ * <p>The process may die after any step. Without a manifest there is no backup, and the lock names every file that may exist. Right after
+ * the lock, the backup is added to the {@link WriterIndex}. An attempt that finds its own lock reads every byte of the complete tables and
+ * keeps them. It writes the other tables again from the start, because all shards of a table must come from one snapshot.
+ *
+ * <p>An earlier attempt may not be dead but paused, and continue beside this one. So each attempt writes under names of its own, and removes
+ * files of others only when a manifest or a tombstone has decided about the backup. Used by one thread, once.
+ */
+public final class BackupAttempt {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final BackupContext context;
+    private final BackupRequest request;
+    private final BackupRepository repository;
+    private final StoreCapabilities capabilities;
+    private final String jobId;
+    private final JobControl control;
+    private final BackupCommit backupCommit;
+    private final TableWriter writer;
+    private final String attemptId;
+
+    /** Set when the attempt begins. */
+    private BackupSnapshots snapshots = new BackupSnapshots();
+
+    private Optional<ClearTextGuard> guard = Optional.empty();
+    private Optional<Stamp> stamp = Optional.empty();
+    private RestoreFence fence = RestoreFence.NONE;
+    private Predicate<LockRecord> isOfUnknownJob = lock -> false;
+
+    public BackupAttempt(
+            BackupContext context,
+            TableWriter writer,
+            BackupRequest request,
+            BackupRepository repository,
+            StoreCapabilities capabilities,
+            String jobId,
+            JobControl control) {
+        this.context = context;
+        this.writer = writer;
+        this.attemptId = writer.newAttemptId(context);
+        this.request = request;
+        this.repository = repository;
+        this.capabilities = capabilities;
+        this.jobId = jobId;
+        this.control = control;
+        this.backupCommit = repository.commitOf(request.id(), context);
+    }
+
+    /** Keeps the backup out of a series in which a job that this node does not have is unfinished. Called before the attempt runs. */
+    public void avoidSeriesOf(Predicate<String> isUnknownJob) {
+        Predicate<LockRecord> shouldBeKnown =
+                lock -> writer.isOnlyNode() || lock.nodeId().equals(context.nodeId());
+        isOfUnknownJob = shouldBeKnown.and(lock -> isUnknownJob.test(lock.jobId()));
+    }
+
+    /** Lets a guard refuse the backup if this node has no recipients. Called before the attempt runs. */
+    public void guardBy(ClearTextGuard newGuard) {
+        guard = Optional.of(newGuard);
+    }
+
+    /** Sets what the manifest says about the data of the node. Called before the attempt runs. */
+    public void stampWith(Stamp newStamp) {
+        stamp = Optional.of(newStamp);
+    }
+
+    /** Lets restores stop the backup. Called before the attempt runs. */
+    public void fenceBy(RestoreFence newFence) {
+        fence = newFence;
+    }
+
+    /** Writes the backup as {@link #run(BackupSnapshots)} does, and keeps no snapshot for another attempt. */
+    public BackupOutcome run() throws IOException, BackupConflictException {
+        try (BackupSnapshots own = new BackupSnapshots()) {
+            return run(own);
+        }
+    }
+
+    /**
+     * Writes the backup.
+     *
+     * @param kept what the last attempt has kept, if it was in this process. The caller closes it, or keeps it for the next attempt
+     * @return the committed backup, or a failed one if every table failed; then nothing is left of it but a tombstone
+     * @throws BackupConflictException if the id is taken, the guard refuses, or files of this backup were changed; its files are removed
+     * @throws JobStoppedException if the job must stop. Its files are removed for {@code CANCELED}, and stay for the next attempt for
+     *     {@code CLOSING}
+     * @throws IOException if the store failed, the thread was interrupted, or the host could not list its tables; the files stay for the
+     *     next attempt
+     * @throws IllegalStateException if the manifest would be too large; the files are removed
+     */
+    public BackupOutcome run(BackupSnapshots kept) throws IOException, BackupConflictException {
+        snapshots = kept;
+        Optional<Manifest> existing = existing();
+        if (existing.isEmpty()) {
+            fence.beforeReading(() -> ownLock().isPresent());
+            List<IndexEntry> index = admit();
+            BackupLock lock = acquireLock(WriterIndex.next(index));
+            existing = existing(); // Committed and unlocked between the first read and the lock.
+            if (existing.isEmpty()) {
+                return writeLocked(lock, index);
+            }
+        }
+        return outcome(existing.get());
+    }
+
+    private BackupOutcome writeLocked(BackupLock lock, List<IndexEntry> index)
+            throws IOException, BackupConflictException {
+        try (BaseCache bases = new BaseCache(false)) {
+            repository.index().add(context.writer(), lock.sequence(), request.id());
+            AttemptContext attempt = new AttemptContext(
+                    context, request, repository, lock, snapshots, bases, new BackupSize(control), control);
+            BackupSeries series = new BackupSeries(attempt, index, isOfUnknownJob);
+            FinalCheck check = new FinalCheck(attempt);
+            List<ManifestTable> tables;
+            do { // A second time only in a new series, which has no backup that could be damaged.
+                series.join();
+                tables = new BackupTables(writer, attempt).write();
+            } while (!check.passes(tables));
+            if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
+                abort();
+                return new BackupOutcome(
+                        request.id(), tables, snapshots.warnings(), Optional.empty(), Optional.empty());
+            }
+            Optional<Instant> lockedUntil = check.lockedUntil();
+            control.throwIfStopped();
+            fence.beforeCommit();
+            Manifest manifest = newManifest(tables, lock.sequence(), lockedUntil);
+            Manifest decided = commit(manifest);
+            BackupOutcome outcome = outcome(decided);
+            return decided.equals(manifest)
+                    ? new BackupOutcome(
+                            request.id(), tables, snapshots.warnings(), outcome.lockedUntil(), outcome.increment())
+                    : outcome;
+        } catch (JobStoppedException e) {
+            if (e.reason() == JobStoppedException.Reason.CANCELED) {
+                abort();
+            } else if (e.reason() == JobStoppedException.Reason.CLOSING) {
+                recordCompleted(lock);
+            }
+            throw e;
+        } catch (BackupConflictException e) {
+            abort();
+            throw e;
+        }
+    }
+
+    private void recordCompleted(BackupLock lock) {
+        try {
+            lock.recordCompleted();
+        } catch (IOException e) {
+            LOG.warn(
+                    "Backup {} could not record its progress. After the restart, it writes the last tables again.",
+                    request.id(),
+                    e);
+        }
+    }
+
+    /**
+     * Removes the files of all attempts, unless the backup was committed. The backup cannot be committed afterwards. Called when there is no
+     * further attempt.
+     */
+    public void abort() throws IOException {
+        try {
+            Optional<LockRecord> lock = ownLock();
+            if (lock.isPresent() || !snapshots.writtenObjects().all().isEmpty()) {
+                release(lock, backupCommit.abort());
+            }
+        } catch (BadManifestException e) {
+            LOG.warn("Files of backup {} stay, because its manifest is unreadable and may name them", request.id(), e);
+        }
+    }
+
+    private Optional<Manifest> existing() throws IOException, BackupConflictException {
+        try {
+            return repository.manifests().read(request.id());
+        } catch (BadManifestException e) {
+            throw conflict(
+                    Sentences.join("a backup whose manifest cannot be read", e.finding(), "Choose another backup_id"));
+        }
+    }
+
+    /** Returns the index of the writer, unless the guard refuses. */
+    private List<IndexEntry> admit() throws IOException, BackupConflictException {
+        if (guard.isEmpty() || repository.files().recipients().encrypt()) {
+            return repository.index().entries(context.writer());
+        }
+        List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
+        Answer<List<IndexEntry>> index = new Answer<>(() -> repository.index().entries(context.writer()));
+        Answer<Optional<LockRecord>> lock = new Answer<>(this::ownLock);
+        repository.requests().all(index, lock);
+        Optional<String> refusal = guard.get().refusal(request, repository, members, index.get(), lock.get());
+        if (refusal.isPresent()) {
+            abort();
+            throw new BackupConflictException(refusal.get());
+        }
+        return index.get();
+    }
+
+    private BackupLock acquireLock(long sequence) throws IOException, BackupConflictException {
+        LockRecord fresh = LockRecord.of(
+                request.token(),
+                context.nodeId(),
+                attemptId,
+                jobId,
+                request.requestedAt(),
+                sequence,
+                repository.files().recipients());
+        return BackupLock.acquire(repository, context, control, request.id(), snapshots, fresh);
+    }
+
+    private Optional<LockRecord> ownLock() throws IOException {
+        return repository.locks().heldBy(request.id(), request.token());
+    }
+
+    /**
+     * Removes what this writer has written in vain, and returns the backup if it is the one of this writer.
+     *
+     * @param decided the manifest or tombstone of this id
+     */
+    private BackupOutcome outcome(Manifest decided) throws IOException, BackupConflictException {
+        release(ownLock(), decided);
+        if (decided.token().equals(request.token()) && decided.status().isBackup()) {
+            return new BackupOutcome(
+                    request.id(),
+                    inRequestedOrder(decided.tables()),
+                    snapshots.warnings(),
+                    repository.lockedUntil(decided),
+                    Increment.of(decided));
+        }
+        throw conflict(describe(decided));
+    }
+
+    private void release(Optional<LockRecord> lock, Manifest decided) throws IOException {
+        FileRemoval removal = repository.removal(JobControl.NONE);
+        if (lock.isPresent()) {
+            List<LockedTable> used = lock.get().tables().stream()
+                    .filter(entry -> !snapshots.reservedNames().contains(entry))
+                    .toList();
+            removal.release(lock.get().with(used, List.of()), decided);
+        }
+        // Another process may have replaced or removed the lock while this one was paused.
+        removal.removeUnused(snapshots.writtenObjects().all(), decided);
+        Set<SeriesId> left = Stream.concat(lock.flatMap(LockRecord::series).stream(), snapshots.joined().stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        if (decided.status() == ManifestStatus.COMPLETED) { // The pieces of a failed table may fill the store.
+            decided.series().ifPresent(left::remove); // The collection after the backup sweeps that one.
+        }
+        BackupSeries.sweep(context, repository, left);
+    }
+
+    private BackupConflictException conflict(String owner) {
+        return new BackupConflictException("The id '" + request.id().clientId() + "' belongs to " + owner);
+    }
+
+    private static String describe(Manifest existing) {
+        return switch (existing.status()) {
+            case COMPLETED, PARTIAL -> "a backup of " + existing.timestamp() + ". Choose another backup_id.";
+            case DELETING -> "a backup that is being deleted. Wait until it is gone, or choose another backup_id.";
+            case DELETED -> "a backup that was deleted. Request a new backup, which may have the same id.";
+            case ABORTED -> "a backup that was aborted. Request a new backup instead of trying its job again.";
+        };
+    }
+
+    private Manifest newManifest(List<ManifestTable> tables, long sequence, Optional<Instant> lockedUntil) {
+        boolean complete = tables.stream().allMatch(table -> table.status() == TableStatus.COMPLETED);
+        return new Manifest(
+                request.id(),
+                request.requestedAt(),
+                Optional.of(new BackupOrigin(context.writer(), sequence, request.rule(), stamp)),
+                context.product(),
+                request.token(),
+                complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,
+                capabilities,
+                request.location().toString(),
+                tables.stream().map(this::asStored).toList(),
+                lockedUntil.map(until -> until.truncatedTo(ChronoUnit.MILLIS)),
+                Optional.empty());
+    }
+
+    /** The error of a table may name its files, which only the recipients may know. */
+    private ManifestTable asStored(ManifestTable table) {
+        return table.error().isPresent() && repository.files().recipients().encrypt()
+                ? ManifestTable.failed(
+                        table.name(),
+                        "The reason is not stored in an encrypted backup. Job " + jobId + " and the log of node "
+                                + context.nodeId() + " have it.")
+                : table;
+    }
+
+    /** Commits the backup, unless another process has decided about it. Returns what was decided. */
+    private Manifest commit(Manifest manifest) throws IOException, BackupConflictException {
+        try {
+            backupCommit.requireReadable(manifest);
+        } catch (BadManifestException e) {
+            abort();
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+        try {
+            Manifest decided = backupCommit.commit(manifest);
+            control.log(decided.equals(manifest) ? "committed" : "another process has decided about this backup");
+            return decided;
+        } catch (BadManifestException e) {
+            // This writer may have written it. Then the files belong to a committed backup.
+            throw new ExplainedException(
+                    "A manifest with the id of this backup exists and cannot be read, so it is unknown whether"
+                            + " the backup is committed. Verify that backup to learn why, and request a new one with another backup_id.",
+                    e);
+        }
+    }
+
+    /** Returns the tables in the requested order. A manifest sorts them by name. */
+    private List<ManifestTable> inRequestedOrder(List<ManifestTable> tables) {
+        if (request.tables().isEmpty()) {
+            return tables;
+        }
+        Map<TableName, ManifestTable> byName = new HashMap<>();
+        tables.forEach(table -> byName.put(table.name(), table));
+        return request.tables().stream()
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(byName.get(name)))
+                .toList();
+    }
+}

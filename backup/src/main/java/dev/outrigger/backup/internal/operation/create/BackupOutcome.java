@@ -1,0 +1,51 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.context.JobOutcome;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The outcome of a backup.
+ *
+ * @param id of the backup
+ * @param tables in the requested order
+ * @param warnings what was left out, or would prevent a restore; for people
+ * @param lockedUntil until when the store protects the backup, if it does
+ * @param increment empty for a whole backup
+ */
+public record BackupOutcome(
+        BackupId id,
+        List<ManifestTable> tables,
+        List<String> warnings,
+        Optional<Instant> lockedUntil,
+        Optional<Increment> increment) {
+
+    /** Says why there is no backup, if the status is {@code failed}. */
+    public String failure() {
+        return tables.isEmpty()
+                ? "The node has no table, so there is no backup."
+                        + " If it should have data, check its data directory, and that the volume is mounted."
+                : "No table could be backed up. The error of each table says why.";
+    }
+
+    /** Returns how the backup has ended. If every table has failed, there is no backup. */
+    public JobOutcome outcome() {
+        return JobOutcome.of(tables, table -> table.status() == TableStatus.FAILED);
+    }
+
+    /** Returns the same as clients see it. */
+    public String status() {
+        return outcome().label();
+    }
+
+    public BackupOutcome withWarning(String warning) {
+        return new BackupOutcome(
+                id, tables, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), lockedUntil, increment);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The request for a backup. Its job stores it between attempts.
+ *
+ * @param id of the backup
+ * @param location of the backup
+ * @param tables in the requested order; empty for all tables
+ * @param token by which the writer recognizes its own lock and manifest
+ * @param requestedAt when the backup was requested
+ * @param rule that may delete the backup; empty if only an operator may
+ * @param requester who wants the backup
+ */
+public record BackupRequest(
+        BackupId id,
+        Location location,
+        List<TableName> tables,
+        String token,
+        Instant requestedAt,
+        Optional<RuleName> rule,
+        Requester requester) {
+
+    /** Who wants a backup. */
+    public enum Requester {
+        OPERATOR,
+        SCHEDULE,
+        /** An earlier version has recorded the request. */
+        UNKNOWN
+    }
+
+    /** Creates the request of an operator. */
+    public BackupRequest(
+            BackupId id,
+            Location location,
+            List<TableName> tables,
+            String token,
+            Instant requestedAt,
+            Optional<RuleName> rule) {
+        this(id, location, tables, token, requestedAt, rule, Requester.OPERATOR);
+    }
+
+    /** Encodes the request for the job's record. */
+    public byte[] encode() {
+        return JsonWriter.object(json -> json.field("backup_id", id.value())
+                .field("location", location.toString())
+                .strings("table_names", tables.stream().map(TableName::value).toList())
+                .field("token", token)
+                .field("ordered_at", requestedAt)
+                .field("scheduled", requester == Requester.SCHEDULE)
+                .field("rule", rule.map(RuleName::value).orElse(null)));
+    }
+
+    /**
+     * Decodes a request from the job's record.
+     *
+     * @throws RuntimeException if the record is malformed
+     */
+    public static BackupRequest decode(String record) {
+        JsonObject json = JsonReader.object(record.getBytes(UTF_8));
+        return new BackupRequest(
+                new BackupId(json.string("backup_id")),
+                Location.parse(json.string("location")),
+                json.optionalStrings("table_names").orElse(List.of()).stream()
+                        .map(TableName::new)
+                        .toList(),
+                json.string("token"),
+                Instant.parse(json.string("ordered_at")),
+                json.optionalString("rule").map(RuleName::new),
+                json.optionalBoolean("scheduled")
+                        .map(scheduled -> scheduled ? Requester.SCHEDULE : Requester.OPERATOR)
+                        .orElse(Requester.UNKNOWN));
+    }
+}

@@ -1,0 +1,39 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.spi.TableName;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Adds up the size of a backup before compression, and announces it to the job when that of all tables is known. Used by one thread. */
+public final class BackupSize {
+
+    private final JobControl control;
+    private final Set<TableName> unknown = new HashSet<>();
+    private long bytes;
+    private int shards;
+
+    BackupSize(JobControl control) {
+        this.control = control;
+    }
+
+    void expect(Collection<TableName> tables) {
+        unknown.addAll(tables);
+    }
+
+    void add(ListedTable table) {
+        add(table.name(), table.bytes(), table.shards().size());
+    }
+
+    /** Adds a table, unless it was added before. */
+    public void add(TableName table, long tableBytes, int tableShards) {
+        if (unknown.remove(table)) {
+            bytes += tableBytes;
+            shards += tableShards;
+            if (unknown.isEmpty()) {
+                control.total(bytes, shards);
+            }
+        }
+    }
+}

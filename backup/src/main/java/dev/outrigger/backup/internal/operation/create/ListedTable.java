@@ -1,0 +1,37 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.host.DetachedSnapshot;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.TableSnapshot;
+import java.util.List;
+
+/**
+ * The snapshot of a table with the files of all its shards.
+ *
+ * @param shards ascending by id
+ */
+record ListedTable(TableName name, TableDescription description, List<ListedShard> shards) {
+
+    /**
+     * Lists the files of a snapshot.
+     *
+     * @throws IllegalStateException if the snapshot has a shard twice
+     * @throws Exception if the host failed
+     */
+    static ListedTable of(TableName table, TableSnapshot snapshot, int parallelShards) throws Exception {
+        // The library's own snapshot has its list already.
+        int threads = snapshot instanceof DetachedSnapshot ? 0 : parallelShards;
+        List<ListedShard> shards = ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), threads);
+        return new ListedTable(table, snapshot.description(), shards);
+    }
+
+    /** Estimates the length of the tars, in which empty files count too. */
+    long tarBytes() {
+        return shards.stream().mapToLong(ShardBackup::tarBytes).sum();
+    }
+
+    long bytes() {
+        return shards.stream().mapToLong(ListedShard::bytes).sum();
+    }
+}

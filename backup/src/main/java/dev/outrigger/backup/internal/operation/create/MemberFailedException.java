@@ -1,0 +1,14 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.log.ExpectedFailure;
+
+/** Thrown if members of the cluster do not write the requested shards. The message is for people. */
+public final class MemberFailedException extends Exception implements ExpectedFailure {
+
+    private static final long serialVersionUID = 1L;
+
+    /** @param message says which shards are not written, and why */
+    public MemberFailedException(String message) {
+        super(message);
+    }
+}

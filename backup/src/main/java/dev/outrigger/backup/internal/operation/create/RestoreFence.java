@@ -1,0 +1,25 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import java.io.IOException;
+
+/**
+ * Keeps an attempt from combining data from before and after a restore. Both methods stop the attempt with a {@code JobStoppedException}
+ * whose reason is {@code RESTORING}. Called by the thread of the attempt.
+ */
+public interface RestoreFence {
+
+    /** For tables that nobody restores. */
+    RestoreFence NONE = new RestoreFence() {};
+
+    /** Asks the store whether an earlier attempt has left work that this one would continue. */
+    @FunctionalInterface
+    interface EarlierWork {
+        boolean exists() throws IOException;
+    }
+
+    /** Called before the attempt takes its lock and reads a table. */
+    default void beforeReading(EarlierWork earlier) throws IOException {}
+
+    /** Called when all tables are read. A later restore cannot change the backup. */
+    default void beforeCommit() throws IOException {}
+}

@@ -1,0 +1,309 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
+import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.archive.tar.TarSink;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ShardPieces;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.pieces.PieceWriter;
+import dev.outrigger.backup.internal.repository.series.SeriesBases;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes shards of one snapshot, several at once: for the backup of this node, or for the coordinator of a cluster. Used once, by one thread
+ * at a time. Any thread may stop it.
+ */
+public final class ShardBackup {
+
+    /** zstd gives each of its workers this much, so they gain nothing for a shorter tar. */
+    private static final long MIN_BYTES_FOR_WORKERS = 2 << 20;
+
+    /** Buffers grow in steps, and a node with small shards may have a small heap. */
+    private static final int COPIES_OF_ARCHIVE = 2;
+
+    /** The pieces have a limit of their own, so an incremental shard holds only its lists. They count as this part of the tar. */
+    private static final int TAR_PER_LISTS = 32;
+
+    /** A base that is too long to stay in memory counts as much as a large shard. */
+    private static final int COPIES_OF_BASE = 32;
+
+    private final ShardWorkers workers;
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final JobControl control;
+    private final TableName table;
+    private final BackupId backup;
+    private final Instant createdAt;
+    private final Optional<SeriesBases> bases;
+    private final Listener listener;
+    private final TableSkipping skipping;
+
+    /** Why no further shard is read. */
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+
+    /** Follows the archives. Called by several threads. */
+    public interface Listener {
+
+        /** Receives a line that the job's log has got about why a shard is read in full. There is at most one for each reason. */
+        default void explained(String line) {}
+
+        /** Receives how much is read of the host's files. */
+        void read(long bytes);
+
+        /** Called before an archive is begun. Waits until it may be. */
+        default void beforeCreate() throws Exception {}
+
+        /** Called when an archive is complete. Throws if it must not be committed. */
+        default void beforeCommit(ObjectName name) throws Exception {}
+
+        /** Called when an archive is at the location, before it is checked. */
+        default void stored(StoredObject stored) {}
+
+        /** Called when an archive is at the location. */
+        void written(ShardDescription shard, ManifestShard entry, StoredObject stored) throws Exception;
+    }
+
+    /**
+     * A shard, and where it goes.
+     *
+     * @param maxBytes the greatest length of its archive
+     */
+    private record Target(
+            ArchiveHeader header,
+            List<ShardFile> files,
+            long maxBytes,
+            Optional<ManifestShard> base,
+            ObjectName name) {}
+
+    /** @param bases present if the backup is incremental */
+    public ShardBackup(
+            ShardWorkers workers,
+            TableName table,
+            BackupId backup,
+            Instant createdAt,
+            Optional<SeriesBases> bases,
+            Listener listener) {
+        this.workers = workers;
+        this.context = workers.context;
+        this.repository = workers.repository;
+        this.control = workers.control;
+        this.table = table;
+        this.backup = backup;
+        this.createdAt = createdAt;
+        this.bases = bases;
+        this.listener = listener;
+        this.skipping = new TableSkipping(workers, listener::explained, table, backup, bases.isPresent());
+    }
+
+    static long tarBytes(ListedShard shard) {
+        return ShardArchiveWriter.tarBytes(shard.files());
+    }
+
+    /** Called first, by the thread of the job, since it may ask the host for its tables. */
+    public void begin() throws IOException, InterruptedException {
+        skipping.begin();
+    }
+
+    /**
+     * Writes shards. If there are several archives, each is compressed by one thread.
+     *
+     * @param mayRunHere whether the caller's thread may read the host's files, since nobody interrupts it
+     * @throws StoreException if the store failed
+     * @throws Exception if the host failed
+     */
+    public void writeAll(List<ListedShard> shards, BackupNames names, boolean mayRunHere) throws Exception {
+        boolean isOnly = shards.size() == 1;
+        List<Callable<Boolean>> work = new ArrayList<>();
+        int threads = 0;
+        for (ListedShard shard : shards) {
+            Target target = target(shard, names);
+            threads = Math.max(threads, workers.limits.shards(heldBytes(target)));
+            work.add(() -> {
+                write(target, isOnly);
+                return true;
+            });
+        }
+        new ShardThreads("backup", isOnly && mayRunHere ? 0 : threads).run(work);
+    }
+
+    /** Lets no further shard be read. Those that have begun to read run to their end. */
+    void stop(Throwable reason) {
+        failure.compareAndSet(null, reason);
+    }
+
+    private Target target(ListedShard shard, BackupNames names) throws IOException {
+        ArchiveHeader header = new ArchiveHeader(
+                context.product().name(),
+                context.product().version(),
+                createdAt,
+                context.nodeId(),
+                table,
+                shard.description());
+        return new Target(
+                header,
+                shard.files(),
+                ShardArchiveWriter.maxBytes(header, shard.files()),
+                bases.isPresent() ? bases.get().of(table, shard.id()) : Optional.empty(),
+                names.shard(table, shard.id()));
+    }
+
+    /** Estimates the memory that a shard holds while it waits for the store. */
+    private long heldBytes(Target target) {
+        long baseBytes = target.base().map(base -> base.file().bytes()).orElse(0L);
+        return bases.isEmpty()
+                ? target.maxBytes() * COPIES_OF_ARCHIVE
+                : Math.max(target.maxBytes() / TAR_PER_LISTS, baseBytes * COPIES_OF_BASE);
+    }
+
+    private void write(Target target, boolean isOnly) throws Exception {
+        boolean hasWorkers = isOnly && bases.isEmpty() && target.maxBytes() >= MIN_BYTES_FOR_WORKERS;
+        Compression compression =
+                hasWorkers ? context.compression() : context.compression().withWorkers(0);
+        LongConsumer read = listener::read;
+        ShardArchiveWriter writer = new ShardArchiveWriter(
+                compression,
+                repository.files().recipients(),
+                new TransferControl(context.throttle(), read.andThen(control::transferred), control::awaitSlot));
+        try (ShardLimits.Permit begun = workers.limits.toBegin(heldBytes(target));
+                ShardLimits.Permit reading = workers.limits.toRead(compression.workers() > 0)) {
+            try {
+                acquire(begun);
+                if (bases.isPresent()) {
+                    writePieces(writer, target, reading, bases.get());
+                } else {
+                    writeArchive(writer, target, reading);
+                }
+            } catch (Exception | Error e) {
+                stop(e); // Before the next shard gets a permit.
+                throw Subtask.rethrow(e instanceof NotRead ? failure.get() : e);
+            }
+        }
+    }
+
+    private void acquire(ShardLimits.Permit permit) throws InterruptedException, NotRead {
+        permit.acquire();
+        if (failure.get() != null) {
+            throw new NotRead();
+        }
+    }
+
+    private void writeArchive(ShardArchiveWriter writer, Target target, ShardLimits.Permit reading) throws Exception {
+        ShardSkipping files = skipping(target, Optional.empty());
+        listener.beforeCreate();
+        acquire(reading); // First: an unfinished file that nobody writes would look like that of a dead process.
+        try (ObjectSink sink = repository.createArchive(target.name(), target.maxBytes())) {
+            ArchiveSummary summary = workers.compress(() -> writer.write(sink, target.header(), target.files(), files));
+            reading.release();
+            files.finish(summary.sha256());
+            commit(sink, target, summary, Optional.empty());
+        }
+    }
+
+    private void writePieces(ShardArchiveWriter writer, Target target, ShardLimits.Permit reading, SeriesBases series)
+            throws Exception {
+        try (PieceWriter run = new PieceWriter(
+                context,
+                repository.pieces(),
+                workers.pieces,
+                new SeriesFile.Member(series.series(), backup),
+                repository.files().recipients(),
+                control)) {
+            ShardSkipping files = skipping(target, Optional.of(run));
+            PieceWriter.Tar tar = new PieceWriter.Tar() {
+                @Override
+                public ArchiveSummary writeTo(TarSink sink) throws IOException, InterruptedException {
+                    acquire(reading);
+                    return writer.write(sink, target.header(), target.files(), files);
+                }
+
+                @Override
+                public void ended() {
+                    reading.release();
+                }
+            };
+            ArchiveSummary summary =
+                    run.write(target.base(), series.readable(), ShardArchiveWriter.tarBytes(target.files()), tar);
+            files.finish(summary.sha256());
+            Optional<String> damage = run.damageOfBase();
+            if (damage.isPresent()) {
+                workers.recordDamage(series.series(), damage.get());
+            }
+            writeList(run, target, summary);
+        }
+    }
+
+    private void writeList(PieceWriter run, Target target, ArchiveSummary summary) throws Exception {
+        boolean isListed = false;
+        try {
+            listener.beforeCreate();
+            try (ObjectSink sink = repository.pieces().createList(target.name(), summary.bytes(), run::writeList)) {
+                commit(sink, target, summary, Optional.of(run.pieces()));
+                isListed = true;
+            }
+        } catch (StoreFullException e) {
+            if (!isListed) {
+                run.discard(e);
+            }
+            throw e;
+        }
+    }
+
+    private ShardSkipping skipping(Target target, Optional<PieceWriter> run) {
+        return new ShardSkipping(
+                skipping,
+                target.header().shard().id(),
+                context.pieces().maxPieceBytes(),
+                control,
+                run,
+                target.base().map(shard -> shard.file().sha256()));
+    }
+
+    private void commit(ObjectSink sink, Target target, ArchiveSummary summary, Optional<ShardPieces> pieces)
+            throws Exception {
+        listener.beforeCommit(target.name());
+        StoredObject stored = sink.commit();
+        listener.stored(stored);
+        stored.requireBytes(summary.bytes());
+        control.shardDone();
+        ManifestShard entry = ManifestShard.of(
+                target.header().shard(),
+                target.name(),
+                summary,
+                repository.files().recipients(),
+                context.nodeId(),
+                pieces);
+        listener.written(target.header().shard(), entry, stored);
+    }
+
+    /** Ends a shard that was still waiting when its table failed. */
+    private static final class NotRead extends IOException {
+
+        private static final long serialVersionUID = 1L;
+    }
+}

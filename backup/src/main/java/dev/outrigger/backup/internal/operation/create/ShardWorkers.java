@@ -1,0 +1,76 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.pieces.PieceWorkers;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The threads and limits that the shards of all tables of one attempt share. Safe for use by many threads. */
+public final class ShardWorkers implements AutoCloseable {
+
+    final BackupContext context;
+    final BackupRepository repository;
+    final JobControl control;
+    final ShardLimits limits;
+    final ChangedTables changedTables;
+
+    /** Also for archives: their parts need the memory that readers would use. */
+    final PieceWorkers pieces;
+
+    private final AtomicBoolean recordsDamage = new AtomicBoolean();
+
+    /** Starts no thread yet. */
+    public ShardWorkers(BackupContext context, BackupRepository repository, JobControl control) {
+        int requests = repository.requests().limit();
+        this.context = context;
+        this.repository = repository;
+        this.control = control;
+        this.limits = new ShardLimits(context.parallelShards(), requests);
+        this.changedTables = new ChangedTables(repository.changes(), context.writer());
+        this.pieces = new PieceWorkers(context, repository.sendLimits(), requests);
+    }
+
+    /** Tells whether the job has threads that only wait for the store. */
+    boolean overlaps() {
+        return (context.parallelShards() > 0 || StoreWatch.current().scheduler().isPresent())
+                && repository.requests().limit() > 1;
+    }
+
+    /** Runs work that compresses. The C library keeps the memory of a compressor for each thread that has had one, so only a few do. */
+    <T> T compress(Callable<T> work) throws Exception {
+        if (!overlaps() || context.parallelShards() == 0) {
+            return work.call();
+        }
+        Subtask<T> task = new Subtask<>(work);
+        task.start(pieces.compressors());
+        return task.join();
+    }
+
+    /** One record is enough, since it searches the whole series. */
+    void recordDamage(SeriesId series, String reason) throws IOException {
+        if (!recordsDamage.getAndSet(true)) {
+            boolean isRecorded = false;
+            try {
+                if (!new ResultWriter(context, repository, control).recordInSeries(series, reason)) {
+                    repository.endSeries(
+                            series); // This backup uploads the lost data again, so no later one would meet the damage.
+                }
+                isRecorded = true;
+            } finally {
+                recordsDamage.set(isRecorded);
+            }
+        }
+    }
+
+    /** Ends the threads. Called when all shards have ended. */
+    @Override
+    public void close() {
+        pieces.close();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+
+/** A part of a job that another thread may run. Nobody interrupts it, since that would close the host's files. Safe for use by many threads. */
+final class Subtask<T> {
+
+    private final FutureTask<T> task;
+
+    Subtask(Callable<T> work) {
+        this.task = new FutureTask<>(work);
+    }
+
+    /** Runs the work on this thread, unless it has begun. */
+    void run() {
+        task.run();
+    }
+
+    /** Hands the work to another thread. */
+    void start(Executor threads) {
+        StoreWatch watch = StoreWatch.current();
+        Executor executor =
+                watch.scheduler().<Executor>map(scheduler -> scheduler::start).orElse(threads);
+        try {
+            executor.execute(() -> watch.run(() -> {
+                task.run();
+                return true;
+            }));
+        } catch (OutOfMemoryError e) {
+            task.run(); // The pool could start no thread, but may have queued the work, which must not begin later.
+        }
+    }
+
+    /** Waits for the end even if interrupted, since the caller releases what the work uses. */
+    void await() {
+        StoreWatch.current().scheduler().ifPresent(scheduler -> scheduler.runUntil(task::isDone));
+        boolean interrupted = false;
+        while (!task.isDone()) {
+            try {
+                task.get();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            } catch (ExecutionException e) {
+                // Whoever needs the result gets the failure.
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits for the result. Throws what the work has thrown. */
+    T join() throws Exception {
+        await();
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            throw rethrow(e.getCause());
+        }
+    }
+
+    /** Throws an error, and returns any other failure for the caller to throw. Jobs decide by its type, so it is not wrapped. */
+    static Exception rethrow(@Nullable Throwable failure) {
+        if (failure instanceof Error error) {
+            throw error;
+        }
+        return (Exception) Objects.requireNonNull(failure);
+    }
+}

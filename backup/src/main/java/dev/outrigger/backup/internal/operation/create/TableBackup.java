@@ -1,0 +1,70 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.repository.DataFiles;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps before and after the shards of a table, whoever writes them: locks the names, and writes the metadata. Used by one thread at a time. */
+public final class TableBackup {
+
+    private final TableName table;
+    private final AttemptContext attempt;
+
+    /** The names that were locked last. */
+    private BackupNames names;
+
+    public TableBackup(TableName table, AttemptContext attempt) {
+        this.table = table;
+        this.attempt = attempt;
+        this.names = new BackupNames(attempt.request().id());
+    }
+
+    /**
+     * Chooses the names of some shards' archives and of the table's metadata. The lock has them before the files are written.
+     *
+     * @return the names, which nobody has used and nobody else will
+     * @throws TooManyShardsException if the manifest cannot list the shards
+     */
+    public BackupNames lockNames(List<Integer> shards) throws IOException {
+        names = attempt.lock().take(table, shards, false).names(names.id());
+        return names;
+    }
+
+    /** Chooses the names for a caller that can write the metadata first. It must do so if the entry lists no shards. */
+    LockedTable lockNamesOrMetadata(List<Integer> shards) throws IOException {
+        LockedTable entry = attempt.lock().take(table, shards, true);
+        names = entry.names(names.id());
+        return entry;
+    }
+
+    BackupFile writeMetadata(byte[] metadata) throws IOException {
+        DataFiles.Written written = attempt.repository().files().writeMetadata(names.metadata(table), metadata);
+        attempt.writtenObjects().add(written.stored());
+        return written.file();
+    }
+
+    /** Returns what is at the location under some names, in the same order; empty where nothing is. */
+    public List<Optional<StoredObject>> find(List<ObjectName> files) throws IOException {
+        return attempt.repository().stat(files);
+    }
+
+    /**
+     * Completes the table with its metadata.
+     *
+     * @param snapshotAt when its first snapshot was begun, if that is known
+     */
+    public ManifestTable finish(byte[] metadata, List<ManifestShard> archives, Optional<Instant> snapshotAt)
+            throws IOException {
+        return new ManifestTable(table, Optional.empty(), Optional.of(writeMetadata(metadata)), archives, snapshotAt);
+    }
+}

@@ -1,0 +1,318 @@
+package dev.outrigger.backup.internal.operation.deletion;
+
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.RepositoryFile.ManifestName;
+import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.repository.retention.BackupTotals;
+import dev.outrigger.backup.internal.repository.retention.KeepSettings;
+import dev.outrigger.backup.internal.repository.retention.KnownSummaries;
+import dev.outrigger.backup.internal.repository.retention.Retention;
+import dev.outrigger.backup.internal.repository.retention.RetentionDecision;
+import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
+import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
+import dev.outrigger.backup.internal.repository.retention.WriterBackup;
+import dev.outrigger.backup.internal.repository.retention.WriterBackups;
+import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Deletes the backups of a writer that a retention rule does not keep, or that an operator selects. Deletes nothing if anything about them
+ * cannot be read. Used by one thread, once.
+ */
+public final class BackupExpiration {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How many backups are deleted together. If the process dies meanwhile, each of them can keep an undecided marker. */
+    private static final int MAX_AT_ONCE = 100;
+
+    private final BackupContext context;
+    private final BackupRepository repository;
+    private final JobControl control;
+    private final BackupTotals remaining = new BackupTotals();
+    private final KnownSummaries remembered;
+    private Optional<SeriesFile.Member> newestMember = Optional.empty();
+    private Optional<String> skipped = Optional.empty();
+    private boolean foundForeign;
+
+    public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
+        this(context, repository, control, new KnownSummaries());
+    }
+
+    /** @param remembered saves the reading of manifests as long as the rule deletes nothing */
+    public BackupExpiration(
+            BackupContext context, BackupRepository repository, JobControl control, KnownSummaries remembered) {
+        this.remembered = remembered;
+        this.context = context;
+        this.repository = repository;
+        this.control = control;
+    }
+
+    /**
+     * Deletes expired backups. Their files stay until the next garbage collection.
+     *
+     * @param rule of the location, if it has one
+     * @return the backups that were deleted
+     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws IOException if the store fails
+     */
+    public List<BackupId> run(Optional<RetentionRule> rule) throws IOException {
+        return apply(() -> rule);
+    }
+
+    /** Records an operator's settings at the location, and then does the same with the rule that they and the recorded ones make. */
+    public List<BackupId> run(KeepSettings settings) throws IOException {
+        try {
+            settings.record(repository, context.writer());
+        } catch (UnreadableKeepRecordException e) {
+            reportSkipped(e);
+            return List.of();
+        } catch (StoreFullException e) { // The cleanup that follows may make room.
+            reportSkipped("The store has no space for the record of the keep settings. "
+                    + StoreFullException.remedyAt(repository.location()));
+            return List.of();
+        }
+        return apply(() -> settings.rule(repository, context.writer()));
+    }
+
+    @FunctionalInterface
+    private interface RuleReader {
+
+        Optional<RetentionRule> read() throws IOException, UnreadableKeepRecordException;
+    }
+
+    private List<BackupId> apply(RuleReader reader) throws IOException {
+        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer(), remembered);
+        List<WriterBackup> backups;
+        Optional<RetentionRule> rule;
+        boolean deletes;
+        try {
+            rule = reader.read();
+            backups = writerBackups.readFor(rule);
+            deletes = !expired(rule, backups).isEmpty() || writerBackups.hasExpiredHold();
+            if (deletes) {
+                backups = writerBackups.readAfresh();
+            }
+            // Again, so that a paused process applies no old record to newer backups.
+            // A calendar or an age that is new finds no dates, and keeps all.
+            rule = reader.read();
+        } catch (UnreadableKeepRecordException e) {
+            reportSkipped(e);
+            return List.of();
+        } catch (BadManifestException e) {
+            reportUnreadBackups(e);
+            return List.of();
+        } catch (IOException e) {
+            reportUnreadBackups(e);
+            throw e;
+        }
+        writerBackups.remember();
+        foundForeign = backups.stream().anyMatch(WriterBackup::isForeign);
+        newestMember = writerBackups.newestMember();
+        writerBackups.removeUnusedEntries();
+        if (deletes) {
+            writerBackups.removeExpiredHolds();
+        }
+        writerBackups.removeUnusedDeclarations(Set.of());
+        List<BackupId> deleted = delete(
+                deletes ? expired(rule, backups) : List.of(),
+                Optional.of(writerBackups),
+                rule.map(DeletionReasons::of).orElse(""));
+        backups.stream()
+                .filter(backup -> !deleted.contains(backup.id()))
+                .forEach(backup -> remaining.add(context.writer(), backup));
+        return deleted;
+    }
+
+    /** Returns the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
+    public Optional<SeriesFile.Member> newestMember() {
+        return newestMember;
+    }
+
+    /** Tells whether the rule has met a backup that the node's present data has neither made nor adopted. */
+    public boolean foundForeign() {
+        return foundForeign;
+    }
+
+    /** Tells why no rule was applied, if the backups could not all be read. Nothing is known about them then. */
+    public Optional<String> skipped() {
+        return skipped;
+    }
+
+    /** Returns number and size of the backups of this node's writer that a rule has kept. */
+    public BackupTotals remaining() {
+        return remaining;
+    }
+
+    /**
+     * Deletes the backups that an operator selects. Their files stay until the next garbage collection. The log of the job tells which stay
+     * because they have the last copy of a table or are being restored.
+     *
+     * @return the backups that were deleted
+     * @throws RejectedRequestException with {@code UNUSABLE} if a manifest of the writer is unreadable
+     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws IOException if the store fails
+     */
+    public List<BackupId> run(BackupSelection selection) throws IOException, RejectedRequestException {
+        WriterBackups writerBackups = new WriterBackups(context, repository, selection.writer());
+        List<WriterBackup> newestFirst;
+        try {
+            newestFirst = writerBackups.read().stream()
+                    .sorted(WriterBackup.NEWEST_FIRST)
+                    .toList();
+        } catch (BadManifestException e) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    Sentences.join(
+                            "Nothing is deleted, since the backups of writer " + selection.writer()
+                                    + " cannot all be read",
+                            String.valueOf(e.getMessage()),
+                            "If that manifest is lost for good, delete its backup first"));
+        }
+        Map<BackupId, String> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
+        List<BackupId> selected = new ArrayList<>();
+        List<Boolean> matches = repository.requests().map(newestFirst, backup -> isSelected(backup, selection));
+        for (int i = 0; i < newestFirst.size(); i++) {
+            WriterBackup backup = newestFirst.get(i);
+            if (matches.get(i)) {
+                Optional<String> lastCopy = Optional.ofNullable(lastCopies.get(backup.id()));
+                lastCopy.ifPresent(reason -> control.log("backup " + backup.id() + " stays: " + reason));
+                if (lastCopy.isEmpty()) {
+                    selected.add(backup.id());
+                }
+            }
+        }
+        List<BackupId> deleted = delete(
+                selected,
+                selection.last() ? Optional.empty() : Optional.of(writerBackups),
+                DeletionReasons.of(selection));
+        removeEntries(selection.writer(), newestFirst, Set.copyOf(deleted));
+        writerBackups.removeUnusedDeclarations(Set.copyOf(deleted));
+        return deleted;
+    }
+
+    /** Removes deleted backups from the index, which their writer does not do any more. The last one stays, in case the writer returns. */
+    private void removeEntries(WriterName writer, List<WriterBackup> newestFirst, Set<BackupId> deleted)
+            throws IOException {
+        List<IndexEntry> entries = newestFirst.stream()
+                .skip(1)
+                .filter(backup -> deleted.contains(backup.id()))
+                .map(backup -> new IndexEntry(writer.encoded(), backup.sequence(), backup.id()))
+                .toList();
+        repository.requests().forEach(entries, repository.index()::remove);
+    }
+
+    /** Compares with the time at which the store received the manifest. The clock of this node does not matter. */
+    private boolean isSelected(WriterBackup backup, BackupSelection selection) throws IOException {
+        control.throwIfStopped();
+        if (backup.sequence() >= selection.end()
+                || (selection.rule().isPresent() && !selection.rule().equals(backup.rule()))) {
+            return false;
+        }
+        return selection.before().isEmpty()
+                || repository
+                        .modifiedAt(new ManifestName(backup.id()))
+                        .filter(written -> written.isBefore(selection.before().get()))
+                        .isPresent();
+    }
+
+    private void reportSkipped(UnreadableKeepRecordException reason) {
+        reportSkipped(Sentences.join(String.valueOf(reason.getMessage()), UnreadableKeepRecordException.REMEDY));
+    }
+
+    private void reportSkipped(String reason) {
+        skipped = Optional.of("No retention rule deletes a backup now. " + reason);
+        skipped.ifPresent(control::log);
+        LOG.warn("No retention rule deletes a backup at {} now. {}", repository.location(), reason);
+    }
+
+    private void reportUnreadBackups(Exception reason) {
+        skipped = Optional.of("No retention rule deletes a backup now, since the backups of writer " + context.writer()
+                + " cannot all be read. "
+                + (reason instanceof IOException failure ? Repositories.describe(failure) : reason.getMessage()));
+        skipped.ifPresent(control::log);
+        LOG.warn(
+                "No retention rule deletes a backup now, since the backups of writer {} cannot all be read",
+                context.writer(),
+                reason);
+    }
+
+    /** Returns the oldest first, so that an interruption leaves no gap. */
+    private List<BackupId> expired(Optional<RetentionRule> rule, List<WriterBackup> backups) {
+        Map<BackupId, RetentionDecision> decisions =
+                Retention.decide(rule, backups, context.names().get(), repository.location());
+        List<BackupId> expired = new ArrayList<>();
+        Map<BackupId, Instant> stored = new HashMap<>();
+        backups.forEach(backup -> backup.times().stored().ifPresent(time -> stored.put(backup.id(), time)));
+        Optional<Instant> latest = backups.stream()
+                .filter(backup -> !backup.isForeign())
+                .min(WriterBackup.NEWEST_FIRST)
+                .flatMap(backup -> backup.times().stored());
+        for (Map.Entry<BackupId, RetentionDecision> decision : decisions.entrySet()) {
+            if (decision.getValue() instanceof Delete delete
+                    && isOldEnough(
+                            Optional.ofNullable(stored.get(decision.getKey())),
+                            latest,
+                            delete.rule().minAge())) {
+                expired.add(decision.getKey());
+            }
+        }
+        Collections.reverse(expired);
+        return expired;
+    }
+
+    /** Compares the times at which the store received two manifests. The clock of this node does not matter. */
+    private static boolean isOldEnough(Optional<Instant> written, Optional<Instant> latest, Optional<Duration> minAge) {
+        if (minAge.isEmpty()) {
+            return true;
+        }
+        return written.isPresent()
+                && latest.isPresent()
+                && Duration.between(written.get(), latest.get()).compareTo(minAge.get()) >= 0;
+    }
+
+    /**
+     * Deletes backups, unless they are in use or have become last copies.
+     *
+     * @param backups of the writer, if the last copies of tables must stay
+     * @param by one of the {@link DeletionReasons}
+     * @return the deleted backups
+     */
+    private List<BackupId> delete(List<BackupId> ids, Optional<WriterBackups> backups, String by) throws IOException {
+        BackupDeletion deletion = new BackupDeletion(context, repository);
+        BiConsumer<BackupId, String> rejected =
+                (id, reason) -> control.log("backup " + id + " was not deleted. " + reason);
+        List<BackupId> deleted = new ArrayList<>();
+        for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
+            control.throwIfStopped();
+            List<BackupId> next = ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE));
+            deleted.addAll(deletion.begin(next, backups, by, rejected));
+        }
+        if (!repository.isDryRun()) {
+            deleted.forEach(id -> control.log("backup " + id + " is not kept any longer"));
+        }
+        return deleted;
+    }
+}

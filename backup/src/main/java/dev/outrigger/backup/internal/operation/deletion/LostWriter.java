@@ -1,0 +1,46 @@
+package dev.outrigger.backup.internal.operation.deletion;
+
+import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.series.IdleWriter;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The writer of an unfinished backup that is probably gone. Only an operator can be certain, and abort the backup.
+ *
+ * @param evidence why it seems to be gone, for people
+ * @param remedy has the request that aborts the backup
+ */
+record LostWriter(String evidence, String remedy) {
+
+    /**
+     * Looks at the lock of a backup without a manifest.
+     *
+     * @param jobs tells the state of a job of this node
+     * @return empty if the writer is at work, or is a job of this node
+     */
+    static Optional<LostWriter> find(
+            BackupContext context, BackupRepository repository, Function<String, WriterState> jobs, StoredLock lock)
+            throws IOException {
+        IdleWriter idle = new IdleWriter(repository, lock.id());
+        String abort = "send " + idle.abortRequest(context);
+        Optional<LockRecord> owner = lock.lock();
+        if (owner.isPresent() && owner.get().nodeId().equals(context.nodeId())) {
+            String job = owner.get().jobId();
+            return jobs.apply(job) == WriterState.UNKNOWN
+                    ? Optional.of(new LostWriter(
+                            "It was begun by job " + job + ", which this node does not have",
+                            "Unless another process with the node id " + context.nodeId() + " is writing it, " + abort))
+                    : Optional.empty();
+        }
+        return idle.since(owner.flatMap(LockRecord::series), context.clock().instant())
+                .map(written -> new LostWriter(
+                        owner.map(known -> "Node " + known.nodeId()).orElse("An unknown node")
+                                + " is writing it, but has recorded no progress since " + written,
+                        "If that node is gone, " + abort));
+    }
+}

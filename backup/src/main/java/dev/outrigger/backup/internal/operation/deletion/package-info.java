@@ -1,0 +1,5 @@
+/** Deletes backups, and collects the files that belong to none. */
+@NullMarked
+package dev.outrigger.backup.internal.operation.deletion;
+
+import org.jspecify.annotations.NullMarked;

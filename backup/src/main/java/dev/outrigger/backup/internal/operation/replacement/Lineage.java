@@ -1,0 +1,171 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.backup.internal.format.manifest.Stamp;
+import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.repository.context.Ownership.Standing;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The backups that the present data of a node has made or adopted, at all locations. Immutable.
+ *
+ * <p>It is a version vector: for each process, it has the highest {@linkplain Stamp#number number} that belongs to the data. So it does not
+ * grow with each backup, a deletion need not change it, and the members of a cluster can merge theirs in any order.
+ *
+ * @param unstampedFrom backups without a stamp belong to the data if they are not older than this
+ */
+record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
+
+    /** Beyond this number, processes are forgotten of which no backup has been seen for {@link #MIN_MEMORY}. That can only raise a notice. */
+    private static final int MAX_PROCESSES = 1_000;
+
+    private static final Duration MIN_MEMORY = Duration.ofDays(30);
+
+    Lineage {
+        processes = Map.copyOf(processes);
+    }
+
+    /**
+     * The highest numbers of one process; 0 for none.
+     *
+     * @param settled of the backups that a restore has adopted, or that were made before the last notice ended
+     * @param seenOn the last day on which one of its backups was known to exist
+     */
+    record Numbers(long made, long settled, long dismissed, Instant seenOn) {
+
+        private static final Numbers NONE = new Numbers(0, 0, 0, Instant.EPOCH);
+
+        Numbers {
+            seenOn = seenOn.truncatedTo(ChronoUnit.DAYS);
+        }
+
+        private Numbers merge(Numbers other) {
+            return new Numbers(
+                    Math.max(made, other.made),
+                    Math.max(settled, other.settled),
+                    Math.max(dismissed, other.dismissed),
+                    Collections.max(List.of(seenOn, other.seenOn)));
+        }
+    }
+
+    /** Returns the lineage of data that has no backup with a stamp. */
+    static Lineage from(Instant unstampedFrom) {
+        return new Lineage(Map.of(), unstampedFrom);
+    }
+
+    Standing standing(Optional<Stamp> stamped, Instant time, boolean hasNotice) {
+        Standing earlier = hasNotice ? Standing.FROZEN : Standing.OWN;
+        if (stamped.isEmpty()) {
+            return time.isBefore(unstampedFrom) ? Standing.FOREIGN : earlier;
+        }
+        Stamp stamp = stamped.get();
+        Numbers known = processes.getOrDefault(stamp.process(), Numbers.NONE);
+        if (stamp.number() <= known.settled()) {
+            return earlier;
+        }
+        if (stamp.number() <= known.made()) {
+            return stamp.doubt() == Doubt.NONE ? earlier : Standing.OWN;
+        }
+        if (stamp.number() <= known.dismissed()) {
+            return hasNotice ? Standing.FROZEN : Standing.DISMISSED;
+        }
+        return Standing.FOREIGN;
+    }
+
+    /** Returns the number for the next stamp of a process. */
+    long next(String process) {
+        return processes.getOrDefault(process, Numbers.NONE).made() + 1;
+    }
+
+    Lineage withMade(Stamp stamp, Instant now) {
+        Instant latest = Collections.max(List.of(now, lastSeen(processes))); // The clock may have been set back.
+        return merge(new Lineage(Map.of(stamp.process(), new Numbers(stamp.number(), 0, 0, latest)), unstampedFrom));
+    }
+
+    Lineage withAdopted(List<BackupEntry> backups, boolean byRestore, Instant now) {
+        Map<String, Numbers> adopted = new HashMap<>();
+        processes.forEach((process, known) -> adopted.put(process, new Numbers(0, known.made(), 0, known.seenOn())));
+        Instant latest = Collections.max(List.of(now, lastSeen(processes)));
+        for (BackupEntry backup : backups) {
+            backup.stamp()
+                    .ifPresent(stamp -> adopted.merge(
+                            stamp.process(),
+                            new Numbers(0, byRestore ? stamp.number() : 0, stamp.number(), latest),
+                            Numbers::merge));
+        }
+        Instant oldest = backups.stream()
+                .filter(backup -> backup.stamp().isEmpty())
+                .map(BackupEntry::time)
+                .min(Comparator.naturalOrder())
+                .orElse(unstampedFrom);
+        return merge(new Lineage(adopted, oldest));
+    }
+
+    /** Keeps the processes of some backups from being forgotten. */
+    Lineage withSeen(List<BackupEntry> backups, Instant now) {
+        Map<String, Numbers> seen = new HashMap<>();
+        backups.stream()
+                .flatMap(backup -> backup.stamp().stream())
+                .filter(stamp -> processes.containsKey(stamp.process()))
+                .forEach(stamp -> seen.put(stamp.process(), new Numbers(0, 0, 0, now)));
+        return merge(new Lineage(seen, unstampedFrom));
+    }
+
+    Lineage merge(Lineage other) {
+        Map<String, Numbers> all = new TreeMap<>(processes);
+        other.processes.forEach((process, numbers) -> all.merge(process, numbers, Numbers::merge));
+        Instant recent = lastSeen(all).minus(MIN_MEMORY);
+        List<String> forgotten = all.entrySet().stream()
+                .filter(process -> process.getValue().seenOn().isBefore(recent))
+                .sorted(Comparator.comparing(process -> process.getValue().seenOn()))
+                .limit(Math.max(0, all.size() - MAX_PROCESSES))
+                .map(Map.Entry::getKey)
+                .toList();
+        forgotten.forEach(all::remove);
+        return new Lineage(all, Collections.min(List.of(unstampedFrom, other.unstampedFrom)));
+    }
+
+    private static Instant lastSeen(Map<String, Numbers> processes) {
+        return processes.values().stream()
+                .map(Numbers::seenOn)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
+    void write(JsonWriter json) {
+        json.field("unstamped_from", unstampedFrom)
+                .objects(
+                        "processes",
+                        List.copyOf(new TreeMap<>(processes).entrySet()),
+                        (fields, process) -> fields.field("id", process.getKey())
+                                .field("made", process.getValue().made())
+                                .field("settled", process.getValue().settled())
+                                .field("dismissed", process.getValue().dismissed())
+                                .field("seen_on", process.getValue().seenOn()));
+    }
+
+    static Lineage read(JsonObject json) {
+        Map<String, Numbers> processes = new HashMap<>();
+        for (JsonObject process : json.objects("processes")) {
+            processes.put(
+                    process.string("id"),
+                    new Numbers(
+                            process.longValue("made"),
+                            process.longValue("settled"),
+                            process.longValue("dismissed"),
+                            Instant.parse(process.string("seen_on"))));
+        }
+        return new Lineage(processes, Instant.parse(json.string("unstamped_from")));
+    }
+}

@@ -1,0 +1,20 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.backup.spi.TableName;
+import java.time.Instant;
+import java.util.Set;
+
+/**
+ * The tables that a lost node last had, as far as its backups at one location show.
+ *
+ * @param time of the newest of these backups
+ */
+record NeededTables(Set<TableName> tables, Instant time) {
+
+    static final NeededTables NONE = new NeededTables(Set.of(), Instant.EPOCH);
+
+    /** @param wholeAt the time of a restored backup of all tables. What only earlier backups have was gone by then */
+    boolean areBack(Set<TableName> restored, Instant wholeAt) {
+        return restored.containsAll(tables) || !time.isAfter(wholeAt);
+    }
+}

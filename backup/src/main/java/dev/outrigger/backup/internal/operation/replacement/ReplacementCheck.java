@@ -1,0 +1,57 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.internal.WatchedCheck;
+import java.util.List;
+
+/**
+ * The check {@code backup-replacement}: fails while the note names backups of the node's own writer. Those of other writers do not count,
+ * since nodes may share a location. Safe for use by many threads, and never blocks.
+ */
+public final class ReplacementCheck implements WatchedCheck {
+
+    public static final String NAME = "backup-replacement";
+
+    /** Not critical, since the tables may have outlasted the state directory. */
+    public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
+
+    private final ReplacementSearch search;
+
+    private volatile Runnable onChange = () -> {};
+
+    /** Guarded by this. */
+    private boolean failed;
+
+    public ReplacementCheck(ReplacementSearch search) {
+        this.search = search;
+    }
+
+    @Override
+    public void watch(Runnable listener) {
+        onChange = listener;
+    }
+
+    /** Called when the note may have changed. */
+    public synchronized void update() {
+        boolean fails = search.note().flatMap(ReplacementNote::own).isPresent();
+        if (fails != failed) {
+            failed = fails;
+            onChange.run();
+        }
+    }
+
+    @Override
+    public HealthResult check() {
+        // No failure, since each first start begins so. The check of the locations reports a store that does not
+        // answer.
+        List<String> unsearched = search.unsearched();
+        HealthResult passing = unsearched.isEmpty()
+                ? HealthResult.healthy()
+                : HealthResult.healthy().withDetail("notes", String.join(" ", unsearched));
+        return search.note()
+                .filter(found -> found.own().isPresent())
+                .map(found -> HealthResult.unhealthy(found.cause()).withAction(found.remedy()))
+                .orElse(passing);
+    }
+}

@@ -1,0 +1,279 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.catalog.BackupPage;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.store.ExplainedException;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Looks for the backups that a replacement may need, and keeps its note up to date. A location is searched on a thread of its own, which ends
+ * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #noteBeforeBackup} and {@link #close} block.
+ */
+public final class ReplacementSearch {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How often the other members are asked while there is a note, and the first delay after a failure. */
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** How often a location is listed again while there is a note, since its backups can be deleted or found damaged. */
+    private static final Duration REFRESH = Duration.ofMinutes(1);
+
+    /** How often the index of the writer is listed without a note. Each backup and each rule looks too. */
+    private static final Duration QUIET = Duration.ofMinutes(10);
+
+    /** A large location is listed less often: the pause is so many times as long as the listing. */
+    private static final int PAUSE_FACTOR = 100;
+
+    /** How long a backup waits for the first search at other locations than its own. */
+    private static final Duration FIRST_SEARCH_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Replacement replacement;
+    private final PresentData data;
+    private final Catalog catalog;
+    private final BackupContext context;
+    private final Repositories repositories;
+    private final List<Search> searches;
+    private final AtomicReference<Optional<Doubt>> logged = new AtomicReference<>(Optional.empty());
+
+    /** Guarded by this. */
+    private boolean closed;
+
+    /** Lists a page of the backups at a location. */
+    @FunctionalInterface
+    public interface Catalog {
+
+        BackupPage list(Location location, int limit, Optional<String> cursor)
+                throws IOException, RejectedRequestException;
+    }
+
+    /** Starts nothing. */
+    public ReplacementSearch(
+            Replacement replacement, BackupContext context, Repositories repositories, Catalog catalog) {
+        this.data = replacement.data();
+        this.catalog = catalog;
+        this.replacement = replacement;
+        this.context = context;
+        this.repositories = repositories;
+        this.searches = replacement.locations().stream().map(Search::new).toList();
+    }
+
+    /** Returns the note as far as the locations were searched. */
+    public Optional<ReplacementNote> note() {
+        List<OlderBackups> listed = searches.stream()
+                .filter(search -> search.state().isPresent())
+                .flatMap(search -> search.found.stream())
+                .toList();
+        return ReplacementNote.of(data, replacement.toRestore(), listed, context);
+    }
+
+    /** Logs the note if it is new, or has another cause. */
+    public void logNote() {
+        Optional<ReplacementNote> note = note();
+        Optional<Doubt> cause = note.map(ReplacementNote::doubt);
+        if (!logged.getAndSet(cause).equals(cause)) {
+            note.ifPresent(shown -> shown.headline()
+                    .ifPresentOrElse(
+                            headline -> LOG.warn("{}. {}", headline, shown.message()),
+                            () -> LOG.info("{}", shown.message())));
+        }
+    }
+
+    /** Says for each location that may have backups of the own writer why that is not known yet. */
+    List<String> unsearched() {
+        Optional<ReplacementState> state = data.awaitingRestore();
+        return searches.stream()
+                .filter(search -> state.isPresent() && !state.get().clear().contains(search.location))
+                .flatMap(search ->
+                        search.doubt.map(why -> Sentences.join("The location " + search.location + " " + why)).stream())
+                .toList();
+    }
+
+    /**
+     * Returns the note to a backup, which may begin before the first search has ended.
+     *
+     * @throws IOException if the location of the backup cannot be searched now
+     */
+    public Optional<ReplacementNote> noteBeforeBackup(Location target) throws IOException {
+        Interrupts.join(startFirstSearches(), FIRST_SEARCH_TIMEOUT);
+        for (Search search : searches) {
+            if (search.location.equals(target) && lacksResult(search)) {
+                try {
+                    replacement.cluster().askMembers();
+                    search.list();
+                } catch (RejectedRequestException e) {
+                    throw new ExplainedException(String.valueOf(e.getMessage()), e);
+                }
+            }
+        }
+        return note();
+    }
+
+    private synchronized List<Thread> startFirstSearches() {
+        startIfDue();
+        return searches.stream()
+                .filter(this::lacksResult)
+                .flatMap(search -> search.thread.stream())
+                .toList();
+    }
+
+    private boolean lacksResult(Search search) {
+        return search.state().isPresent() && search.found.isEmpty();
+    }
+
+    /** Starts the searches that are due. */
+    public synchronized void startIfDue() {
+        for (Search search : searches) {
+            if (!closed
+                    && (search.hasNote() || replacement.cluster().isDue() || search.isListingDue())
+                    && search.thread.filter(Thread::isAlive).isEmpty()
+                    && now() - search.nextRun >= 0) {
+                Thread thread = new Thread(search, "outrigger-backup-search");
+                thread.setDaemon(true);
+                search.thread = Optional.of(thread);
+                thread.start();
+            }
+        }
+    }
+
+    private long now() {
+        return context.ticker().nanoTime();
+    }
+
+    /**
+     * Ends the searches.
+     *
+     * @param closeStores ends requests that hang
+     */
+    public void close(Runnable closeStores) {
+        List<Thread> threads;
+        synchronized (this) {
+            closed = true;
+            threads =
+                    searches.stream().flatMap(search -> search.thread.stream()).toList();
+        }
+        threads.forEach(Thread::interrupt);
+        closeStores.run();
+        Interrupts.join(threads, CLOSE_TIMEOUT);
+    }
+
+    /** The search at one location. Run by one thread at a time. */
+    private final class Search implements Runnable {
+
+        private final Location location;
+
+        /** Guarded by the enclosing object. */
+        private Optional<Thread> thread = Optional.empty();
+
+        /** Why the location may have older backups of the own writer, as the rest of a sentence about it. */
+        private volatile Optional<String> doubt = Optional.of("is being searched");
+
+        private volatile Optional<OlderBackups> found = Optional.empty();
+
+        private volatile long nextRun = now();
+        private volatile long listedAt = nextRun - QUIET.toNanos();
+        private volatile long pause;
+        private long backoff = POLL.toNanos();
+
+        private Search(Location location) {
+            this.location = location;
+        }
+
+        /** Returns empty unless the whole location is to be listed. Until the first backup, it may be mounted before each start. */
+        private Optional<ReplacementState> state() {
+            return data.awaitingRestore()
+                    .filter(state -> !state.clear().contains(location) || (found.isEmpty() && !state.backedUp()));
+        }
+
+        private boolean hasNote() {
+            return state().isPresent() || data.record().sighting(location).isPresent();
+        }
+
+        private boolean isListingDue() {
+            return data.record().adoption(location).isPresent()
+                    || now() - listedAt >= Math.max(pause, (hasNote() ? REFRESH : QUIET).toNanos());
+        }
+
+        @Override
+        public void run() {
+            try {
+                if (replacement.cluster().askMembers()) {
+                    replacement.cluster().share();
+                    // Another member may have adopted them.
+                    if (isListingDue()
+                            || !replacement.toRestore().stream()
+                                    .map(SuggestedBackup::backup)
+                                    .allMatch(data::isForeign)) {
+                        long begin = now();
+                        list();
+                        pause = state().isPresent() ? PAUSE_FACTOR * (now() - begin) : 0;
+                        listedAt = begin;
+                    }
+                }
+                backoff = POLL.toNanos();
+            } catch (IOException | RejectedRequestException | RuntimeException | OutOfMemoryError e) {
+                // The check of the locations tells operators why.
+                LOG.debug("The search for older backups at {} has failed", location, e);
+                backoff = Math.min(2 * backoff, REFRESH.toNanos());
+                doubt = doubt.map(before -> "cannot be searched" + reason(e));
+                replacement.changed();
+            }
+            nextRun = now() + backoff;
+        }
+
+        private static String reason(Throwable failure) {
+            if (failure instanceof IOException io) {
+                return ". " + Repositories.describe(io);
+            }
+            return failure instanceof RejectedRequestException
+                    ? ". " + failure.getMessage()
+                    : ". The node tries again by itself.";
+        }
+
+        private void list() throws IOException, RejectedRequestException {
+            try (BackupRepository repository = repositories.open(location)) {
+                try {
+                    replacement.review(repository, false);
+                } finally {
+                    // Also if the store refuses the hold, since the note must tell what cannot be read.
+                    if (state().isPresent() && !Thread.currentThread().isInterrupted()) {
+                        listAll(repository);
+                    }
+                }
+            }
+            doubt = Optional.empty();
+            replacement.changed();
+        }
+
+        private void listAll(BackupRepository repository) throws IOException, RejectedRequestException {
+            OlderBackups older = OlderBackups.find(catalog, repository, context, data);
+            if (older.own().isPresent() && data.record().sighting(location).isEmpty()) {
+                BackupEntry own = older.own().get();
+                data.change(next -> next.sightings.putIfAbsent(
+                        location,
+                        new Sighting(location, own.id(), own.time(), true, NeededTables.NONE, Optional.empty())));
+                replacement.review(repository, false);
+            }
+            found = Optional.of(older);
+            boolean isClear = older.isNone() && data.record().sighting(location).isEmpty();
+            data.newData()
+                    .update(state ->
+                            state.withClear(location, isClear && state.held().contains(location)));
+        }
+    }
+}

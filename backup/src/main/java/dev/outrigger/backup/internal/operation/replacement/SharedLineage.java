@@ -1,0 +1,155 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.PlanStore.StoredPlan;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Lets the members of a cluster, which have one set of data, agree on its {@link Lineage}. They merge theirs in the plan store. Each also
+ * keeps its own copy, since that store may be in memory. Does nothing for a single node. Safe for use by many threads.
+ */
+public final class SharedLineage {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    /** Members of all releases know that a name with this prefix is no plan. */
+    private static final RestoreId NAME = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "lineage");
+
+    private static final int FORMAT_VERSION = 1;
+    private static final int MAX_ATTEMPTS = 10;
+
+    private final PresentData data;
+    private final OtherMembers members;
+    private final Optional<PlanStore> plans;
+    private volatile boolean isDue;
+
+    /** @param since when the cluster started with new data, unless it has been restored since */
+    private record Shared(Optional<Instant> since, Lineage lineage) {
+
+        byte[] encode() {
+            return JsonWriter.object(json -> lineage.write(json.field("format_version", FORMAT_VERSION)
+                    .field("since", since.map(Instant::toString).orElse(null))));
+        }
+
+        /** Returns empty for a damaged entry, which the copies of the members then replace. */
+        static Optional<Shared> decode(StoredPlan stored) {
+            try {
+                JsonObject json = JsonReader.object(stored.content(), Integer.MAX_VALUE);
+                return Optional.of(new Shared(json.optionalString("since").map(Instant::parse), Lineage.read(json)));
+            } catch (JsonFormatException | DateTimeException e) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    /** @param plans empty for a single node */
+    public SharedLineage(PresentData data, OtherMembers members, Optional<PlanStore> plans) {
+        this.data = data;
+        this.members = members;
+        this.plans = plans;
+    }
+
+    /** Takes over what the other members know, and tells them what this one knows. Returns false if they or the plan store do not answer. */
+    boolean exchange() throws IOException {
+        return plans.isEmpty() || merge(plans.get(), askMembers());
+    }
+
+    /** Does the same, but asks the members only if the plan store does not show that they have the same data. */
+    void share() throws IOException {
+        isDue = false;
+        if (plans.isPresent() && !merge(plans.get(), false)) {
+            exchange();
+        }
+    }
+
+    /** Asks the background search to {@link #share}. */
+    void shareSoon() {
+        isDue = true;
+    }
+
+    boolean isDue() {
+        return isDue;
+    }
+
+    /** A member that joins a cluster has no new data, since it gets that of the others. Returns false if none has answered. */
+    boolean askMembers() throws IOException {
+        Optional<Instant> before = since();
+        if (before.isEmpty()) {
+            return true;
+        }
+        OtherMembers.Answers answers = members.ask();
+        data.newData().update(own -> answers.states().stream().reduce(own, ReplacementState::merge));
+        since().filter(before.get()::isAfter)
+                .ifPresent(earlier -> data.change(next -> {
+                    next.lineage = next.lineage.merge(Lineage.from(earlier));
+                    if (next.lastOlder.isBefore(before.get())) { // Otherwise it makes up for a clock that is behind.
+                        next.lastOlder = Instant.EPOCH;
+                    }
+                }));
+        return answers.established() ? join() : !answers.unknown();
+    }
+
+    /** Takes over the lineage of a cluster that has its data. Members of earlier releases share none, and own all backups without a stamp. */
+    private boolean join() throws IOException {
+        Lineage shared;
+        try {
+            shared = plans.orElseThrow()
+                    .read(NAME)
+                    .flatMap(Shared::decode)
+                    .map(Shared::lineage)
+                    .orElse(Lineage.from(Instant.EPOCH));
+        } catch (IOException | RuntimeException e) {
+            return failed(e);
+        }
+        data.change(next -> next.lineage = next.lineage.merge(shared));
+        data.newData().end();
+        return true;
+    }
+
+    private static boolean failed(Exception cause) throws InterruptedIOException {
+        Interrupts.throwIfInterrupted(cause);
+        LOG.debug("The members cannot share the list of their backups now", cause);
+        return false;
+    }
+
+    private Optional<Instant> since() {
+        return data.newData().state().map(ReplacementState::since);
+    }
+
+    /** @param mayReplace whether the members have confirmed how old the data is. The plan store may have outlasted the data of an earlier cluster */
+    private boolean merge(PlanStore store, boolean mayReplace) throws InterruptedIOException {
+        try {
+            for (int attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+                Optional<StoredPlan> stored = store.read(NAME);
+                Optional<Instant> since = since();
+                Optional<Shared> shared =
+                        stored.flatMap(Shared::decode).filter(found -> since.isEmpty() || since.equals(found.since()));
+                if (shared.isEmpty() && !mayReplace) {
+                    return false;
+                }
+                shared.ifPresent(found -> data.change(next -> next.lineage = next.lineage.merge(found.lineage())));
+                Shared own = new Shared(since, data.record().lineage);
+                if (shared.equals(Optional.of(own))
+                        || store.write(NAME, stored.map(StoredPlan::version).orElse(PlanStore.ABSENT), own.encode())
+                                .isPresent()) {
+                    return true;
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            return failed(e);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,475 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableMetadata;
+import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.MissingKeyException;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.RestoreContext;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.StagedTable;
+import dev.outrigger.backup.spi.TableExistsException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The steps by which one member restores its replicas of a table; a single node is the only member. Every step can follow a call that was
+ * interrupted at any point, and reads the plan itself, because the caller's copy may be old. A thrown exception means: try again later. An
+ * error that a retry cannot fix fails the table for all members, unless it is live. Safe for use by many threads, but only one at a time for
+ * each table.
+ *
+ * <p>Shards that the plan lists as staged may go live at any moment, by a decision of any member. So they are not changed while the plan
+ * lists them.
+ */
+public final class MemberRestore {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final RestoreContext context;
+    private final NodeAddress self;
+    private final String errorPrefix;
+    private final RestorePlans plans;
+    private final BackupRepository.Opener repositories;
+    private final OpenBackups backups;
+
+    /** The metadata of staged tables, so that they can be put in place even if the backup location is unavailable then. */
+    private final Map<Staging, TableMetadata> metadataCache = new ConcurrentHashMap<>();
+
+    /**
+     * @param errorPrefix names the member in the error of a table
+     * @param localShards tells which shards of a table this member is likely to stage
+     */
+    public MemberRestore(
+            RestoreContext context,
+            NodeAddress self,
+            String errorPrefix,
+            RestorePlans plans,
+            BackupRepository.Opener repositories,
+            Function<PlannedTable, Set<Integer>> localShards) {
+        this.context = context;
+        this.self = self;
+        this.errorPrefix = errorPrefix;
+        this.plans = plans;
+        this.repositories = repositories;
+        this.backups = new OpenBackups(context.throttle(), self, localShards);
+    }
+
+    /** A step for a table that is not live. */
+    @FunctionalInterface
+    private interface Step {
+
+        void run() throws Exception;
+    }
+
+    /** @param what says which step has failed, for an exception whose own message clients may not read */
+    private void runOrFail(Staging key, String what, Step step) throws IOException {
+        try {
+            step.run();
+        } catch (FileInDoubtException e) {
+            if (!e.isPermanent()) {
+                throw e;
+            }
+            fail(key, e.describe(), e); // The store returns the files of other tables.
+        } catch (JobStoppedException | StoreException | MissingKeyException | UnknownTableStateException e) {
+            throw e;
+        } catch (RejectedRequestException | TableExistsException | BadManifestException | CorruptArchiveException e) {
+            fail(key, String.valueOf(e.getMessage()), e);
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            fail(key, TableException.explain(what, e), e);
+        }
+    }
+
+    private void fail(Staging key, String reason, Exception e) throws IOException {
+        if (e instanceof IOException || !reason.equals(e.getMessage())) {
+            LOG.warn("Restore {}: table {} failed. {}", key.restore(), key.table(), reason, e);
+        } else { // A refusal, of which the reason says all.
+            LOG.warn("Restore {}: table {} failed. {}", key.restore(), key.table(), reason);
+        }
+        String error = errorPrefix + reason;
+        plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.failed(error)));
+    }
+
+    /**
+     * Downloads and verifies shards, and records them in the plan. Does nothing if the table is settled.
+     *
+     * @param local the ids of the shards that this member has a replica of
+     */
+    public void stage(Staging key, Set<Integer> local, JobControl control) throws IOException {
+        Optional<RestorePlan> plan = plans.read(key.restore());
+        Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
+        if (table.isPresent() && !table.get().state().isSettled()) {
+            context.priority().restoreBegins();
+            try {
+                runOrFail(
+                        key,
+                        "Cannot download table " + key.table() + " to this node",
+                        () -> stage(plan.orElseThrow(), table.get(), local, control));
+            } finally {
+                context.priority().restoreEnds();
+            }
+        }
+    }
+
+    private void stage(RestorePlan plan, PlannedTable table, Set<Integer> local, JobControl control) throws Exception {
+        Staging key = new Staging(plan.restore(), table.target());
+        requireNoExistingTable(plan, table);
+        try (BackupRepository opened = Repositories.open(repositories, plan.location(), control)) {
+            OpenBackups.OpenBackup backup = backups.of(plan, opened);
+            ManifestTable source = Optional.ofNullable(backup.tables().get(table.source()))
+                    .orElseThrow(() -> RestoreSource.gone(plan));
+            BackupRepository repository = backup.prefetch().at(opened, control);
+            TableMetadata metadata = new RestoreSource(context, repository, plan).metadata(source);
+            List<ManifestShard> missing = missing(plan, table, local, source);
+            if (!removeLostShards(plan, table, missing)) {
+                return;
+            }
+            Set<Integer> staged = new HashSet<>(local);
+            missing.forEach(shard -> staged.remove(shard.id()));
+            StagingProgress recorder = new StagingProgress(
+                    staged,
+                    local.size(),
+                    now -> plans.update(
+                            key.restore(), current -> current.with(key.table(), next -> next.withStaged(self, now))));
+            try {
+                fetch(plan, table, missing, source, repository, control, recorder);
+            } catch (StoreException | JobStoppedException e) {
+                recorder.recordAll();
+                throw e;
+            }
+            metadataCache.put(key, metadata);
+        } catch (StoreException e) {
+            backups.forget(plan.restore()::equals); // The next try may be hours later.
+            throw e;
+        }
+        control.awaitSlot();
+        requireNoExistingTable(plan, table); // The last check: the table may go live after this.
+        control.throwIfStopped();
+        plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.withStaged(self, local)));
+    }
+
+    /** Copies the shards of a table from the manifest to a plan that lacks them. Otherwise those that are staged would count as all. */
+    void addShards(RestorePlan plan, PlannedTable table) throws IOException {
+        recordCommitted(plan, table); // Then the backup is not needed any more.
+        runOrFail(
+                new Staging(plan.restore(), table.target()),
+                "Cannot list the shards of table " + table.source(),
+                () -> {
+                    try (BackupRepository repository = repositories.open(plan.location())) {
+                        ManifestTable source = source(plan, table, repository);
+                        plans.update(
+                                plan.restore(),
+                                current -> current.with(table.target(), next -> next.withShardsOf(source)));
+                    }
+                });
+    }
+
+    /** Removes lost shards from the plan. Tells whether the table is still being staged. */
+    private boolean removeLostShards(RestorePlan plan, PlannedTable table, List<ManifestShard> missing)
+            throws IOException {
+        Set<Integer> lost = missing.stream().map(ManifestShard::id).collect(Collectors.toSet());
+        if (Collections.disjoint(lost, table.progress(self).staged())) {
+            return true;
+        }
+        return plans.update(
+                        plan.restore(),
+                        current -> current.with(table.target(), planned -> planned.withoutShards(self, lost)))
+                .flatMap(current -> current.table(table.target()))
+                .filter(current -> !current.state().isSettled())
+                .isPresent();
+    }
+
+    private void requireNoExistingTable(RestorePlan plan, PlannedTable table) throws IOException, TableExistsException {
+        boolean isFree;
+        try {
+            isFree = plan.replaces() || !context.target().exists(table.target()) || isInPlace(plan, table);
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            throw new UnknownTableStateException(table.target(), e);
+        }
+        if (!isFree) {
+            throw new TableExistsException(table.target());
+        }
+    }
+
+    private ManifestTable source(RestorePlan plan, PlannedTable table, BackupRepository repository)
+            throws IOException, BadManifestException {
+        return RestoreSource.manifest(plan, repository)
+                .table(table.source())
+                .orElseThrow(() -> RestoreSource.gone(plan));
+    }
+
+    /** Returns the shards of this member that are not staged, or not recorded in the plan. */
+    private List<ManifestShard> missing(RestorePlan plan, PlannedTable table, Set<Integer> local, ManifestTable source)
+            throws Exception {
+        TableRestore staging = new TableRestore(context, plan.restore(), table.target());
+        List<ManifestShard> missing = new ArrayList<>();
+        Set<Integer> recorded = table.progress(self).staged();
+        for (ManifestShard shard : source.shards()) {
+            boolean isStaged = recorded.contains(shard.id()) && staging.isStaged(shard);
+            if (local.contains(shard.id()) && !isStaged) {
+                missing.add(shard);
+            }
+        }
+        return missing;
+    }
+
+    private void fetch(
+            RestorePlan plan,
+            PlannedTable table,
+            List<ManifestShard> missing,
+            ManifestTable source,
+            BackupRepository repository,
+            JobControl control,
+            TableRestore.ShardListener listener)
+            throws Exception {
+        TableRestore staging = new TableRestore(context, plan.restore(), table.target());
+        long needed = missing.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
+        control.awaitSlot();
+        try {
+            requireSpace(needed);
+        } catch (RejectedRequestException e) {
+            staging.clear(missing); // What an interrupted attempt has left needs space too.
+            awaitSpace(needed, control);
+        }
+        staging.fetch(
+                new RestoreSource(context, repository, plan),
+                control,
+                source.name(),
+                missing,
+                this::requireSpace,
+                listener);
+    }
+
+    private void awaitSpace(long needed, JobControl control) throws IOException, RejectedRequestException {
+        try {
+            requireSpace(needed);
+        } catch (RejectedRequestException e) {
+            context.priority().awaitOtherRestores(control, String.valueOf(e.getMessage()));
+            requireSpace(needed);
+        }
+    }
+
+    private void requireSpace(long needed) throws IOException, RejectedRequestException {
+        try {
+            context.requireSpace(needed, needed);
+        } catch (RejectedRequestException e) {
+            throw e;
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            LOG.warn("The application cannot tell how much space there is. The restore goes on without that check.", e);
+        }
+    }
+
+    /**
+     * Puts a table in place on a node that decides alone, and then records it as live. Unlike in a cluster, the host may still refuse it. Does
+     * nothing unless all shards are staged.
+     */
+    void commitAlone(Staging key, JobControl control) throws IOException {
+        Optional<RestorePlan> plan = plans.update(
+                key.restore(),
+                current -> current.with(
+                        key.table(), next -> next.isStagedBy(self) ? next.withState(TableState.STAGED) : next));
+        Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
+        if (table.isPresent() && table.get().state() == TableState.STAGED) {
+            if (!wasCommitted(plan.orElseThrow(), table.get())) {
+                String what = "The application could not close table " + key.table()
+                        + ", or put its restored files in place and open them";
+                runOrFail(key, what, () -> {
+                    RestorePlan current = plan.get();
+                    if (!metadataCache.containsKey(
+                            key)) { // The last process has staged the files. Lost ones leave the plan first.
+                        stage(current, table.get(), table.get().shards(), control);
+                        current = plans.read(key.restore()).orElseThrow();
+                    }
+                    commitOrRepeat(current, current.table(key.table()).orElseThrow());
+                });
+            }
+            recordLive(key);
+        }
+    }
+
+    /** Records a staged table as live if the last process has put it in place, and ended before it could record that. */
+    void recordCommitted(RestorePlan plan, PlannedTable table) throws IOException {
+        if (table.state() == TableState.STAGED && wasCommitted(plan, table)) {
+            LOG.info("Restore {}: table {} is live", plan.restore(), table.target());
+            recordLive(new Staging(plan.restore(), table.target()));
+        }
+    }
+
+    private void recordLive(Staging key) throws IOException {
+        plans.update(
+                key.restore(),
+                current -> current.with(
+                        key.table(), staged -> staged.withState(TableState.LIVE).withSwapped(self)));
+        metadataCache.remove(key);
+    }
+
+    /** Tells whether a commit has had its effect. If the host cannot tell, the next attempt asks again. */
+    private boolean wasCommitted(RestorePlan plan, PlannedTable table) throws IOException {
+        try {
+            return isInPlace(plan, table);
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            throw new UnknownTableStateException(table.target(), e);
+        }
+    }
+
+    /** Calls the host a second time if the first call fails. Each call may have succeeded all the same. */
+    private void commitOrRepeat(RestorePlan plan, PlannedTable table) throws Exception {
+        StagedTable staged = staged(plan, table, plan.replaces());
+        try {
+            commit(staged);
+        } catch (TableExistsException e) {
+            throw e;
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            LOG.warn(
+                    "Restore {}: table {} was not put in place. The node tries once more.",
+                    plan.restore(),
+                    table.target(),
+                    e);
+            try {
+                commit(staged);
+            } catch (Exception again) {
+                Interrupts.throwIfInterrupted(again);
+                if (!wasCommitted(plan, table)) {
+                    throw again;
+                }
+            }
+        }
+    }
+
+    /**
+     * Puts a live table in place on the host, drops the table that it replaces, and records that in the plan. So the plan exists while the
+     * host has files of the restore. Downloads staged shards again if they were lost. Does nothing if the table was put in place before,
+     * because a later restore may have replaced it.
+     */
+    public void swap(Staging key, JobControl control) throws Exception {
+        Optional<RestorePlan> plan = plans.read(key.restore());
+        Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
+        if (table.filter(current -> current.hasPendingSwap(self)).isEmpty()) {
+            return;
+        }
+        if (!isInPlace(plan.orElseThrow(), table.get())) {
+            if (!metadataCache.containsKey(key)) {
+                fetchLostShards(plan.get(), table.get(), control);
+            }
+            // Always allows replacement: the members decided that when the table went live.
+            commit(staged(plan.get(), table.get(), true));
+            control.log("table " + key.table() + " is in place here");
+        }
+        // The host of a cluster may have put the table in place when another member called it.
+        context.knownFiles().forget(key.table());
+        context.target().drop(key.restore(), key.table());
+        plans.update(key.restore(), current -> current.with(key.table(), live -> live.withSwapped(self)));
+        metadataCache.remove(key);
+    }
+
+    private void commit(StagedTable staged) throws Exception {
+        // Before the call, which may take effect and still fail. The new files may get the names and inodes of old
+        // ones.
+        context.knownFiles().forget(staged.table());
+        JobPauses.callHost(context.target(), () -> {
+            context.target().commit(staged);
+            return true;
+        });
+    }
+
+    private boolean isInPlace(RestorePlan plan, PlannedTable table) throws Exception {
+        return context.target().isInPlace(plan.restore(), table.target());
+    }
+
+    private StagedTable staged(RestorePlan plan, PlannedTable table, boolean replaces) throws Exception {
+        Set<Integer> local = table.progress(self).staged();
+        TableMetadata metadata = metadata(plan, table);
+        List<ShardDescription> shards = metadata.shards().stream()
+                .filter(shard -> local.contains(shard.id()))
+                .toList();
+        TableRestore staging = new TableRestore(context, plan.restore(), table.target());
+        return new StagedTable(
+                plan.restore(), table.target(), replaces, metadata.description(), staging.staged(shards));
+    }
+
+    private TableMetadata metadata(RestorePlan plan, PlannedTable table) throws Exception {
+        TableMetadata cached = metadataCache.get(new Staging(plan.restore(), table.target()));
+        if (cached != null) {
+            return cached;
+        }
+        try (BackupRepository repository = repositories.open(plan.location())) {
+            return new RestoreSource(context, repository, plan).metadata(source(plan, table, repository));
+        }
+    }
+
+    /** Downloads the shards that the host has lost since the last process staged them. */
+    private void fetchLostShards(RestorePlan plan, PlannedTable table, JobControl control) throws Exception {
+        try (BackupRepository repository = Repositories.open(repositories, plan.location(), control)) {
+            ManifestTable source = source(plan, table, repository);
+            Set<Integer> local = table.progress(self).staged();
+            fetch(plan, table, missing(plan, table, local, source), source, repository, control, shard -> {});
+        }
+    }
+
+    /** Frees the memory of all restores but those that still have tables to stage. */
+    public void forgetSettled(List<RestorePlan> all) {
+        Set<RestoreId> staging = all.stream()
+                .filter(plan ->
+                        plan.tables().stream().anyMatch(table -> !table.state().isSettled()))
+                .map(RestorePlan::restore)
+                .collect(Collectors.toSet());
+        backups.forget(restore -> !staging.contains(restore));
+    }
+
+    /** Removes the staged files of a table that has failed. */
+    public void abort(Staging key) throws Exception {
+        metadataCache.remove(key);
+        context.target().abort(key.restore(), key.table());
+    }
+
+    /** Returns the tables that are missing on this member until the restore puts them in place. */
+    public Set<TableName> missingTables(RestorePlan plan) {
+        return plan.tables().stream()
+                .filter(table -> isMissing(plan, table))
+                .map(PlannedTable::target)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean isMissing(RestorePlan plan, PlannedTable table) {
+        try {
+            return switch (table.state()) {
+                case STAGING, STAGED ->
+                    table.source().equals(table.target()) && !context.target().exists(table.target());
+                case LIVE -> table.hasPendingSwap(self) && !isInPlace(plan, table);
+                case FAILED, SKIPPED -> false;
+            };
+        } catch (Exception e) {
+            LOG.warn("The application cannot tell whether table {} exists", table.target(), e);
+            return table.hasPendingSwap(self);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.cluster.NodeAddress;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * One table of a restore.
+ *
+ * @param source the name of the table in the backup
+ * @param target the name of the table after the restore
+ * @param state of the table, the same for all members
+ * @param error why the table failed, or is skipped although the request does not say so; for people
+ * @param shards the ids of all shards; none in plans of the first layout, until the restore continues
+ * @param bytes the length of all shards after unpacking; 0 in plans of earlier versions
+ * @param members the progress of each member that has started
+ */
+public record PlannedTable(
+        TableName source,
+        TableName target,
+        TableState state,
+        Optional<String> error,
+        Set<Integer> shards,
+        long bytes,
+        SortedMap<NodeAddress, MemberProgress> members) {
+
+    public PlannedTable {
+        shards = Set.copyOf(shards);
+        members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+    }
+
+    static PlannedTable of(TableName source, TableName target, TableState state, Set<Integer> shards, long bytes) {
+        return new PlannedTable(source, target, state, Optional.empty(), shards, bytes, new TreeMap<>());
+    }
+
+    /** Returns a copy in another state. A settled table stays as it is. */
+    public PlannedTable withState(TableState next) {
+        return state.isSettled() ? this : new PlannedTable(source, target, next, error, shards, bytes, members);
+    }
+
+    /** Returns a copy with the shards and the size that the backup has. */
+    PlannedTable withShardsOf(ManifestTable backup) {
+        return new PlannedTable(source, target, state, error, backup.shardIds(), backup.rawBytes(), members);
+    }
+
+    PlannedTable skipped(String reason) {
+        return new PlannedTable(source, target, TableState.SKIPPED, Optional.of(reason), shards, bytes, members);
+    }
+
+    /** Returns a copy that has failed. A settled table stays as it is. */
+    PlannedTable failed(String reason) {
+        return state.isSettled()
+                ? this
+                : new PlannedTable(source, target, TableState.FAILED, Optional.of(reason), shards, bytes, members);
+    }
+
+    /** Returns a copy with shards that a member has staged. No member can join once the table is live. */
+    PlannedTable withStaged(NodeAddress member, Set<Integer> local) {
+        return state.isSettled() ? this : with(member, new MemberProgress(local, false));
+    }
+
+    /** Returns a copy without shards that a member had staged and has lost. */
+    PlannedTable withoutShards(NodeAddress member, Set<Integer> lost) {
+        Set<Integer> remaining = new HashSet<>(progress(member).staged());
+        remaining.removeAll(lost);
+        return withStaged(member, remaining);
+    }
+
+    /** Returns a copy that one member has put in place. */
+    PlannedTable withSwapped(NodeAddress member) {
+        return state == TableState.LIVE && members.containsKey(member)
+                ? with(member, new MemberProgress(progress(member).staged(), true))
+                : this;
+    }
+
+    private PlannedTable with(NodeAddress member, MemberProgress progress) {
+        SortedMap<NodeAddress, MemberProgress> more = new TreeMap<>(members);
+        more.put(member, progress);
+        return new PlannedTable(source, target, state, error, shards, bytes, more);
+    }
+
+    /** Tells whether one member has staged all shards. */
+    boolean isStagedBy(NodeAddress member) {
+        return progress(member).staged().containsAll(shards);
+    }
+
+    /** Returns the progress of a member. */
+    public MemberProgress progress(NodeAddress member) {
+        return members.getOrDefault(member, new MemberProgress(Set.of(), false));
+    }
+
+    /** Tells whether a member has staged shards that it has not put in place. */
+    public boolean hasPendingSwap(NodeAddress member) {
+        return state == TableState.LIVE
+                && !progress(member).staged().isEmpty()
+                && !progress(member).swapped();
+    }
+
+    /** Returns the members that have staged shards that they have not put in place, sorted. */
+    public List<NodeAddress> pendingSwaps() {
+        return members.keySet().stream().filter(this::hasPendingSwap).toList();
+    }
+
+    /**
+     * Tells whether no member has work to do.
+     *
+     * @param isMember tells whether a node still belongs to the cluster; others are not waited for
+     */
+    public boolean isDone(Predicate<NodeAddress> isMember) {
+        return state.isSettled() && pendingSwaps().stream().noneMatch(isMember);
+    }
+
+    /**
+     * The progress of one member with one table of a restore.
+     *
+     * @param staged the ids of the shards that are complete and verified
+     * @param swapped whether the member has put them in place
+     */
+    public record MemberProgress(Set<Integer> staged, boolean swapped) {
+
+        public MemberProgress {
+            staged = Set.copyOf(staged);
+        }
+    }
+}

@@ -1,0 +1,275 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.operation.restore.PlannedTable.MemberProgress;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.text.Excerpt;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The plan of a restore with the progress of each member. This is the whole persistent state of a restore. In a cluster, all members read
+ * and change the same document. A single node is the only member.
+ *
+ * @param restore the id of the restore
+ * @param backup to restore from
+ * @param location of the backup, in canonical form
+ * @param token of the backup's writer; another backup with the same id has another token
+ * @param replaces whether existing tables may be replaced
+ * @param coordinator the member that received the request, and reports the outcome
+ * @param isDraft whether members must not run it yet, because conflicts with other restores are still being checked
+ * @param tables in the requested order
+ * @param obstacles why members cannot do their part at the moment, for people. Members of earlier versions ignore and drop them
+ */
+public record RestorePlan(
+        RestoreId restore,
+        BackupId backup,
+        String location,
+        String token,
+        boolean replaces,
+        NodeAddress coordinator,
+        boolean isDraft,
+        List<PlannedTable> tables,
+        Map<NodeAddress, String> obstacles) {
+
+    /** The prefix of documents in the plan store that are not plans. The schedule of a cluster and the claims of backups have it. */
+    public static final String SCHEDULE_PREFIX = "clock-";
+
+    /** The size limit of a stored plan. */
+    public static final int MAX_BYTES = 16 * 1024 * 1024;
+
+    /** The version of a plan with obstacles. One without them has version 1, which is not written. */
+    private static final int FORMAT_VERSION = 2;
+
+    private static final int MAX_REASONS_CHARS = 50_000;
+    private static final int MIN_REASON_CHARS = 80;
+
+    /** The only member of a plan that a single node runs. */
+    static final NodeAddress SINGLE_NODE = new NodeAddress("this-node");
+
+    public RestorePlan {
+        tables = List.copyOf(tables);
+        obstacles = Map.copyOf(obstacles);
+    }
+
+    /** Creates a plan in which no member has an obstacle. */
+    public RestorePlan(
+            RestoreId restore,
+            BackupId backup,
+            String location,
+            String token,
+            boolean replaces,
+            NodeAddress coordinator,
+            boolean isDraft,
+            List<PlannedTable> tables) {
+        this(restore, backup, location, token, replaces, coordinator, isDraft, tables, Map.of());
+    }
+
+    /** Tells whether a document in the plan store is the plan of a restore. */
+    public static boolean isPlan(RestoreId name) {
+        return !name.value().startsWith(SCHEDULE_PREFIX);
+    }
+
+    /** Tells whether a single node runs the plan. */
+    public boolean isLocal() {
+        return coordinator.equals(SINGLE_NODE);
+    }
+
+    /** Returns a copy that no member runs yet. */
+    public RestorePlan draftedBy(NodeAddress member) {
+        return new RestorePlan(restore, backup, location, token, replaces, member, true, tables);
+    }
+
+    /** Returns a copy that members run. */
+    public RestorePlan activated() {
+        return new RestorePlan(restore, backup, location, token, replaces, coordinator, false, tables);
+    }
+
+    /** Returns a copy whose job another member has. */
+    public RestorePlan coordinatedBy(NodeAddress member) {
+        return new RestorePlan(restore, backup, location, token, replaces, member, isDraft, tables, obstacles);
+    }
+
+    /** Returns why a member cannot do its part at the moment; empty if it has reported nothing. */
+    public Optional<String> obstacle(NodeAddress member) {
+        return Optional.ofNullable(obstacles.get(member));
+    }
+
+    /** Returns a copy in which the obstacle of a member is replaced or removed. */
+    public RestorePlan withObstacle(NodeAddress member, Optional<String> obstacle) {
+        Map<NodeAddress, String> changed = new TreeMap<>(obstacles);
+        obstacle.ifPresentOrElse(reason -> changed.put(member, reason), () -> changed.remove(member));
+        return new RestorePlan(restore, backup, location, token, replaces, coordinator, isDraft, tables, changed);
+    }
+
+    /** Returns a copy in which one table is changed. */
+    public RestorePlan with(TableName target, UnaryOperator<PlannedTable> step) {
+        return withTables(table -> table.target().equals(target) ? step.apply(table) : table);
+    }
+
+    private RestorePlan withTables(UnaryOperator<PlannedTable> step) {
+        List<PlannedTable> changed = tables.stream().map(step).toList();
+        return new RestorePlan(restore, backup, location, token, replaces, coordinator, isDraft, changed, obstacles);
+    }
+
+    /** Returns a copy in which all tables that are not settled have failed. */
+    RestorePlan aborted(String reason) {
+        return aborted(any -> true, reason);
+    }
+
+    /** Returns a copy in which some tables have failed, unless they are settled. */
+    public RestorePlan aborted(Predicate<TableName> fails, String reason) {
+        // Each table has the reason, and the plan store of a host may take only a MiB.
+        int most = Math.max(MIN_REASON_CHARS, MAX_REASONS_CHARS / Math.max(1, tables.size()));
+        String bounded = Excerpt.of(reason, most);
+        return withTables(table -> fails.test(table.target()) ? table.failed(bounded) : table);
+    }
+
+    /** Returns the tables that this restore will bring back under their own names. A table with the same name may exist. */
+    public Set<TableName> pendingTables() {
+        return tables.stream()
+                .filter(table -> !table.state().isSettled() && table.source().equals(table.target()))
+                .map(PlannedTable::target)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns a table by its name after the restore. */
+    public Optional<PlannedTable> table(TableName target) {
+        return tables.stream().filter(table -> table.target().equals(target)).findFirst();
+    }
+
+    /** Tells whether every table is settled and no remaining member has work to do. */
+    public boolean isDone(Predicate<NodeAddress> isMember) {
+        return tables.stream().allMatch(table -> table.isDone(isMember));
+    }
+
+    /** Returns the current or expected outcome of each table. */
+    public List<RestoredTable> outcome() {
+        return tables.stream()
+                .map(table -> new RestoredTable(table.target(), table.state(), table.error()))
+                .toList();
+    }
+
+    byte[] encode() {
+        return JsonWriter.object(json -> {
+            json.field("restore_id", restore.value())
+                    .field("backup_id", backup.value())
+                    .field("location", location)
+                    .field("token", token)
+                    .field("replaces", replaces)
+                    .field("coordinator", coordinator.value())
+                    .field("draft", isDraft)
+                    .objects("tables", tables, RestorePlan::write);
+            if (!obstacles.isEmpty()) {
+                json.field("format_version", FORMAT_VERSION);
+                json.objects(
+                        "obstacles",
+                        new TreeMap<>(obstacles).entrySet(),
+                        (fields, obstacle) -> fields.field(
+                                        "address", obstacle.getKey().value())
+                                .field("reason", obstacle.getValue()));
+            }
+        });
+    }
+
+    private static void write(JsonWriter json, PlannedTable table) {
+        json.field("source", table.source().value())
+                .field("target", table.target().value())
+                .field("state", table.state().label())
+                .field("error", table.error().orElse(null))
+                .numbers("shards", new TreeSet<>(table.shards()))
+                .field("bytes", table.bytes())
+                .objects(
+                        "members",
+                        table.members().entrySet(),
+                        (fields, member) -> fields.field(
+                                        "address", member.getKey().value())
+                                .numbers(
+                                        "staged_shards",
+                                        new TreeSet<>(member.getValue().staged()))
+                                .field("swapped", member.getValue().swapped()));
+    }
+
+    /**
+     * Parses a plan.
+     *
+     * @throws RuntimeException if it is malformed, or of a later version
+     */
+    static RestorePlan decode(byte[] document) {
+        JsonObject json = JsonReader.object(document, MAX_BYTES);
+        long version = json.optionalLong("format_version").orElse(1);
+        if (version > FORMAT_VERSION) {
+            throw new IllegalArgumentException("the plan has the format_version " + version + " of a later version");
+        }
+        Optional<NodeAddress> coordinator = json.optionalString("coordinator").map(NodeAddress::new);
+        List<PlannedTable> tables = json
+                .optionalObjects("tables")
+                .orElseThrow(() -> new IllegalArgumentException("the plan has no tables"))
+                .stream()
+                .map(table -> coordinator.isPresent()
+                        ? table(table, ids(table, "shards"), members(table))
+                        : legacyTable(table))
+                .toList();
+        return new RestorePlan(
+                new RestoreId(json.string("restore_id")),
+                new BackupId(json.string("backup_id")),
+                json.string("location"),
+                json.string("token"),
+                json.optionalBoolean("replaces").orElse(false),
+                coordinator.orElse(SINGLE_NODE),
+                json.optionalBoolean("draft").orElse(false),
+                tables,
+                json.optionalObjects("obstacles").orElse(List.of()).stream()
+                        .collect(Collectors.toMap(
+                                obstacle -> new NodeAddress(obstacle.string("address")),
+                                obstacle -> obstacle.string("reason"))));
+    }
+
+    private static PlannedTable table(
+            JsonObject table, Set<Integer> shards, SortedMap<NodeAddress, MemberProgress> members) {
+        return new PlannedTable(
+                new TableName(table.string("source")),
+                new TableName(table.string("target")),
+                TableState.of(table.string("state")),
+                table.optionalString("error"),
+                shards,
+                table.optionalLong("bytes").orElse(0),
+                members);
+    }
+
+    /** Reads a table in the first layout of a single node, which has the staged shards only. {@link RestoreJob} adds the others. */
+    private static PlannedTable legacyTable(JsonObject table) {
+        boolean live = TableState.of(table.string("state")) == TableState.LIVE;
+        MemberProgress progress = new MemberProgress(ids(table, "staged_shards"), live);
+        return table(table, Set.of(), new TreeMap<>(Map.of(SINGLE_NODE, progress)));
+    }
+
+    private static SortedMap<NodeAddress, MemberProgress> members(JsonObject table) {
+        SortedMap<NodeAddress, MemberProgress> members = new TreeMap<>();
+        for (JsonObject member : table.objects("members")) {
+            members.put(
+                    new NodeAddress(member.string("address")),
+                    new MemberProgress(
+                            ids(member, "staged_shards"),
+                            member.optionalBoolean("swapped").orElse(false)));
+        }
+        return members;
+    }
+
+    private static Set<Integer> ids(JsonObject json, String name) {
+        return json.longValues(name).stream().map(Math::toIntExact).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,405 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.repository.ArchivedPieces;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DataFiles;
+import dev.outrigger.backup.internal.repository.Prefetch;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.ReadableUnits;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.repository.context.RestoreContext;
+import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
+import dev.outrigger.backup.internal.repository.series.Series;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableExistsException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/** Plans restores. Checks the backup and all conflicts with existing tables before anything is changed. Used by one thread. */
+public final class RestorePlanner {
+
+    /** The number of tables with a warning of their own, since answers and the records of jobs are bounded. */
+    public static final int MAX_REMOVALS = 20;
+
+    /** A listing of very many pieces takes 12 MiB. */
+    private static final int HEAP_BYTES_PER_LISTING = 64 << 20;
+
+    private final RestoreContext context;
+    private final BackupRepository repository;
+
+    private final LocalShards localShards;
+    private final TableLayout layout;
+    private Optional<String> uncheckedPieces = Optional.empty();
+
+    /**
+     * Creates a planner for a member of a cluster.
+     */
+    public RestorePlanner(RestoreContext context, BackupRepository repository, LocalShards local) {
+        this.context = context;
+        this.repository = repository;
+        this.localShards = local;
+        this.layout = TableLayout.of(context.target());
+    }
+
+    /** Tells which shards are stored on this node. */
+    @FunctionalInterface
+    public interface LocalShards {
+
+        /** Tells whether a shard is, or will be, on this node. */
+        boolean isHere(TableName target, int shard) throws Exception;
+    }
+
+    /**
+     * Plans a restore.
+     *
+     * @param depth of the checks; a real restore uses {@link DryRun#METADATA}
+     * @throws RejectedRequestException if the backup or a table does not exist, a table is in conflict, the backup is damaged or of another
+     *     product, this node lacks its key, or there is no space
+     * @throws IOException if the store fails, or has archived files of the requested tables
+     * @throws Exception if the host fails
+     */
+    public RestorePlan plan(RestoreId id, RestoreRequest request, DryRun depth) throws Exception {
+        Manifest manifest = manifest(request);
+        repository.files().requireKey(manifest.recipients());
+        List<ManifestTable> requested = requested(request, manifest);
+        requireRenamed(request, requested);
+        List<PlannedTable> tables = targets(request, requested);
+        List<ManifestTable> staged = tables.stream()
+                .filter(table -> table.state() == TableState.STAGING)
+                .map(table -> manifest.table(table.source()).orElseThrow())
+                .toList();
+        try {
+            requireFiles(request, staged.stream().flatMap(ManifestTable::files).toList());
+            if (manifest.series().isPresent()) {
+                requirePieces(
+                        request,
+                        manifest.series().get(),
+                        staged.stream()
+                                .flatMap(table -> table.shards().stream())
+                                .toList());
+            }
+        } catch (FailedReadException e) {
+            throw unreadable(request, staged, e);
+        }
+        if (depth != DryRun.FILES) {
+            requireMetadata(request, staged);
+        }
+        LongSummaryStatistics neededBytes = new LongSummaryStatistics();
+        for (PlannedTable table : tables) {
+            if (table.state() == TableState.STAGING) {
+                ManifestTable source = manifest.table(table.source()).orElseThrow();
+
+                neededBytes.accept(localShards(source, table.target()).stream()
+                        .mapToLong(ManifestShard::rawBytes)
+                        .sum()); // The manifest has checked the sum.
+            }
+        }
+        context.requireSpace(neededBytes.getSum(), neededBytes.getMax());
+        return new RestorePlan(
+                id,
+                manifest.id(),
+                request.location().toString(),
+                manifest.token(),
+                request.mode() == RestoreMode.OVERWRITE,
+                RestorePlan.SINGLE_NODE,
+                false,
+                tables);
+    }
+
+    /** Returns what an operator should know about the restore that {@link #plan} has returned last. */
+    public List<String> warnings(RestorePlan plan) throws IOException {
+        List<String> removals = new ArrayList<>();
+        for (PlannedTable table : plan.tables()) {
+            if (table.state() == TableState.STAGING) {
+                layout.wouldRemove(table.target()).ifPresent(removals::add);
+            }
+        }
+        List<String> warnings = new ArrayList<>(removals.subList(0, Math.min(MAX_REMOVALS, removals.size())));
+        if (removals.size() > MAX_REMOVALS) {
+            warnings.add(removals.size()
+                    + " tables in all have files that backups leave out, and that a restore removes."
+                    + " A dry run with table_names names those of a table.");
+        }
+        uncheckedPieces.ifPresent(warnings::add);
+        if (VerificationName.anyDamaged(repository.verifications().of(plan.backup()))) {
+            warnings.add("Backup " + plan.backup().clientId()
+                    + " is listed as damaged, so some of its tables may not be restored."
+                    + " If one fails, restore it from another backup.");
+        }
+        return warnings;
+    }
+
+    /** Tells what a restore that was planned with {@link #plan} would do here. */
+    public RestorePreview preview(RestoreRequest request, RestorePlan plan) throws Exception {
+        Manifest manifest = manifest(request);
+        Set<TableName> replaced = new HashSet<>();
+        long downloadBytes = 0;
+        long restoredBytes = 0;
+        for (PlannedTable table : plan.tables()) {
+            if (table.state() == TableState.STAGING) {
+                for (ManifestShard shard :
+                        localShards(manifest.table(table.source()).orElseThrow(), table.target())) {
+                    downloadBytes += shard.sizeBytes();
+                    restoredBytes += shard.rawBytes();
+                }
+                if (context.target().exists(table.target())) {
+                    replaced.add(table.target());
+                }
+            }
+        }
+        long usable = context.target().usableBytes();
+        return new RestorePreview(
+                plan.outcome(),
+                replaced,
+                downloadBytes,
+                restoredBytes,
+                usable == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(usable));
+    }
+
+    private Manifest manifest(RestoreRequest request) throws IOException, RejectedRequestException {
+        Manifest manifest = repository.manifests().requireBackup(request.backup());
+        RejectedRequestException.requireProduct(manifest, context.product());
+        return manifest;
+    }
+
+    private static List<ManifestTable> requested(RestoreRequest request, Manifest manifest)
+            throws RejectedRequestException {
+        List<ManifestTable> completed = manifest.completedTables();
+        if (request.tables().isEmpty()) {
+            return completed;
+        }
+        List<ManifestTable> tables = new ArrayList<>();
+        for (TableName name : request.tables().stream().distinct().toList()) {
+            tables.add(manifest.table(name)
+                    .filter(table -> table.status() == TableStatus.COMPLETED)
+                    .orElseThrow(() -> RejectedRequestException.noTable(
+                            Reason.MALFORMED,
+                            name,
+                            manifest.table(name).isPresent() ? "whose backup has not failed" : "that is in the backup",
+                            completed.stream().map(ManifestTable::name))));
+        }
+        return tables;
+    }
+
+    /**
+     * Checks that each renamed table is restored. With a misspelt name, the restore would replace the table that the user wants to keep.
+     */
+    private static void requireRenamed(RestoreRequest request, List<ManifestTable> sources)
+            throws RejectedRequestException {
+        for (TableName name : request.renamed().keySet()) {
+            if (sources.stream().noneMatch(source -> source.name().equals(name))) {
+                throw new RejectedRequestException(
+                        Reason.MALFORMED,
+                        "rename: '" + name + "' (expected: a table of the backup that this request restores)");
+            }
+        }
+    }
+
+    private List<PlannedTable> targets(RestoreRequest request, List<ManifestTable> sources) throws Exception {
+        Set<TableName> busy = tablesBeingRestored();
+        Set<TableName> taken = new HashSet<>();
+        Optional<TableName> withBackup = layout.tableAround(request.location());
+        List<PlannedTable> tables = new ArrayList<>();
+        for (ManifestTable source : sources) {
+            TableName target = request.renamed().getOrDefault(source.name(), source.name());
+            if (!taken.add(target)) {
+                throw new RejectedRequestException(
+                        Reason.MALFORMED,
+                        "rename: two tables to '" + target + "' (expected: a name of its own for each)");
+            }
+            requireNotBusy(target, busy);
+
+            Optional<String> noTable = withBackup.filter(target::equals).map(table -> "it holds this backup");
+            if (noTable.isEmpty() && target.equals(source.name())) {
+                noTable = layout.whyNoTable(target);
+            }
+            TableState state = noTable.isPresent() ? TableState.SKIPPED : state(request, sources, target);
+            if (state == TableState.STAGING) {
+                requireRestorable(target);
+            }
+            PlannedTable planned = PlannedTable.of(source.name(), target, state, source.shardIds(), source.rawBytes());
+            tables.add(noTable.map(
+                            why -> planned.skipped(
+                                    "The directory of this name is no table on this node, and stays as it is: " + why
+                                            + ". If you need its data, restore the table under another name, with rename in the request."))
+                    .orElse(planned));
+        }
+        return tables;
+    }
+
+    /** Checks again that no other restore has a table of a plan. Does not ask the store. */
+    public void requireNoOtherRestore(RestorePlan plan) throws IOException, RejectedRequestException {
+        Set<TableName> busy = tablesBeingRestored();
+        for (PlannedTable table : plan.tables()) {
+            requireNotBusy(table.target(), busy);
+        }
+    }
+
+    private static void requireNotBusy(TableName target, Set<TableName> busy) throws RejectedRequestException {
+        if (busy.contains(target)) {
+            throw new RejectedRequestException(
+                    Reason.CONFLICT,
+                    "Another restore of table '" + target
+                            + "' is still running. Wait for that restore, or cancel its job.");
+        }
+    }
+
+    private void requireRestorable(TableName target) throws IOException, RejectedRequestException {
+        Optional<String> obstacle = layout.whyNotRestorable(target);
+        if (obstacle.isPresent()) {
+            throw new RejectedRequestException(Reason.CONFLICT, obstacle.get());
+        }
+    }
+
+    private TableState state(RestoreRequest request, List<ManifestTable> sources, TableName target) throws Exception {
+        boolean skipped = switch (request.mode()) {
+            case OVERWRITE -> false;
+            case SKIP_IF_EXISTS -> context.target().exists(target);
+            case FAIL_IF_EXISTS -> {
+                if (context.target().exists(target)) {
+                    throw new RejectedRequestException(
+                            Reason.CONFLICT,
+                            Sentences.join(
+                                    nothingRestored(request, sources),
+                                    String.valueOf(new TableExistsException(target).getMessage())));
+                }
+                yield false;
+            }
+        };
+        return skipped ? TableState.SKIPPED : TableState.STAGING;
+    }
+
+    /** Names all tables that are in the way, so that one more request is enough. */
+    private String nothingRestored(RestoreRequest request, List<ManifestTable> sources) throws Exception {
+        List<TableName> existing = new ArrayList<>();
+        for (ManifestTable source : sources) {
+            TableName target = request.renamed().getOrDefault(source.name(), source.name());
+            if (context.target().exists(target) && layout.whyNoTable(target).isEmpty()) {
+                existing.add(target);
+            }
+        }
+        return "Nothing was restored"
+                + (existing.size() > 1
+                        ? ", since " + existing.size() + " of the tables exist: " + ReadableUnits.names(existing)
+                        : "");
+    }
+
+    /** Returns the tables of all running restores. An unreadable plan is never run, so it causes no conflict. */
+    private Set<TableName> tablesBeingRestored() throws IOException {
+        return new RestorePlans(context.plans())
+                .list().plans().stream()
+                        .flatMap(plan -> plan.tables().stream())
+                        .filter(table -> !table.state().isSettled())
+                        .map(PlannedTable::target)
+                        .collect(Collectors.toSet());
+    }
+
+    private void requireFiles(RestoreRequest request, List<BackupFile> files)
+            throws IOException, RejectedRequestException {
+
+        List<Optional<StoredObject>> stored = repository.statReadable(files);
+        for (int i = 0; i < files.size(); i++) {
+            Optional<String> damage = files.get(i).findDamage(stored.get(i));
+            if (damage.isPresent()) {
+                throw damaged(request, files.get(i), damage.get());
+            }
+        }
+    }
+
+    private void requirePieces(RestoreRequest request, SeriesId series, List<ManifestShard> shards)
+            throws IOException, RejectedRequestException {
+        ArchivedPieces archived = repository.archivedPieces();
+        List<Series.Damage> damage = new CopyOnWriteArrayList<>();
+        repository
+                .requests()
+                .atMost(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LISTING)
+                .all(
+                        () -> new Series(repository, series).findMissing(shards).ifPresent(damage::add),
+                        () -> archived.list(series));
+        if (!damage.isEmpty()) {
+            throw damaged(request, damage.get(0).shard().file(), damage.get(0).reason());
+        }
+        uncheckedPieces = archived.requireNone(series, shards);
+    }
+
+    private void requireMetadata(RestoreRequest request, List<ManifestTable> tables)
+            throws IOException, RejectedRequestException {
+        List<Prefetch.Item> items = tables.stream()
+                .flatMap(table -> table.metadata().stream())
+                .map(Prefetch.Item::document)
+                .toList();
+        DataFiles files = new Prefetch(items, Throttle.NONE)
+                .at(repository, JobControl.NONE)
+                .files();
+        for (ManifestTable table : tables) {
+            requireMetadata(request, table, files);
+        }
+    }
+
+    private void requireMetadata(RestoreRequest request, ManifestTable table, DataFiles files)
+            throws IOException, RejectedRequestException {
+        try {
+            files.metadata(table);
+        } catch (BadManifestException e) {
+            BackupFile file = table.metadata().orElseThrow();
+            throw damaged(request, file, String.valueOf(e.getMessage()), DamageText.of(request.backup(), file, e));
+        } catch (FailedReadException e) {
+            throw unreadable(request, List.of(table), e);
+        }
+    }
+
+    /** Reports a file of some tables that is in doubt. Throws any other failure. */
+    private RejectedRequestException unreadable(
+            RestoreRequest request, List<ManifestTable> tables, FailedReadException failure) throws IOException {
+        Optional<BackupFile> file = tables.stream()
+                .flatMap(ManifestTable::files)
+                .filter(each -> each.name().equals(failure.file()))
+                .findFirst();
+        if (file.isEmpty() || !repository.isDoubt(failure, request.backup())) {
+            throw failure;
+        }
+        return damaged(request, file.get(), failure.reason(), DamageText.of(request.backup(), failure));
+    }
+
+    private RejectedRequestException damaged(RestoreRequest request, BackupFile file, String reason) {
+        return damaged(request, file, reason, DamageText.of(request.backup(), file, reason));
+    }
+
+    /** @param reason is stored, while the client gets the message */
+    private RejectedRequestException damaged(RestoreRequest request, BackupFile file, String reason, String message) {
+        context.damageListener().damaged(request.location(), request.backup(), file, reason);
+        return new RejectedRequestException(Reason.UNUSABLE, message);
+    }
+
+    private List<ManifestShard> localShards(ManifestTable source, TableName target) throws Exception {
+        List<ManifestShard> local = new ArrayList<>();
+        for (ManifestShard shard : source.shards()) {
+            if (localShards.isHere(target, shard.id())) {
+                local.add(shard);
+            }
+        }
+        return local;
+    }
+}

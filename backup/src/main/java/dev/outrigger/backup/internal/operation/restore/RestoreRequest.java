@@ -1,0 +1,29 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A request for a restore.
+ *
+ * @param backup to restore from
+ * @param location of the backup
+ * @param tables by their names in the backup, in the requested order; empty for all tables
+ * @param mode what to do if a table exists already
+ * @param renamed the new names of tables, by their names in the backup
+ */
+public record RestoreRequest(
+        BackupId backup,
+        Location location,
+        List<TableName> tables,
+        RestoreMode mode,
+        Map<TableName, TableName> renamed) {
+
+    /** Returns a copy with another id of the backup. */
+    public RestoreRequest withBackup(BackupId other) {
+        return new RestoreRequest(other, location, tables, mode, renamed);
+    }
+}

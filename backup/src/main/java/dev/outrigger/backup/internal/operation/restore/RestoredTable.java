@@ -1,0 +1,28 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.spi.TableName;
+import java.util.Optional;
+
+/**
+ * The outcome of one table of a restore.
+ *
+ * @param name of the table after the restore
+ * @param error why the table failed, for people
+ */
+public record RestoredTable(TableName name, TableState state, Optional<String> error) {
+
+    /** Returns the state as clients see it. */
+    public String status() {
+        return switch (state) {
+            case LIVE -> "completed";
+            case SKIPPED -> "skipped";
+            case FAILED -> "failed";
+            case STAGING, STAGED -> "triggered";
+        };
+    }
+
+    /** Tells whether the restore has replaced or created the table. */
+    public boolean isLive() {
+        return state == TableState.LIVE;
+    }
+}

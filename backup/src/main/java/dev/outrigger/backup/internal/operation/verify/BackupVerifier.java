@@ -1,0 +1,256 @@
+package dev.outrigger.backup.internal.operation.verify;
+
+import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.PieceName;
+import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Verifies backups, logs damage, and stores the results beside the backups.
+ *
+ * <pre>
+ *   list earlier results ──► read every byte ──► store the result ──► remove the earlier results that were listed
+ * </pre>
+ *
+ * <p>The process may be paused between any two steps. Another node may find damage meanwhile. Its result was not listed, so it stays, and the
+ * backup remains damaged. Used by one thread.
+ */
+public final class BackupVerifier {
+
+    private final BackupContext context;
+    private final JobControl control;
+    private final Verification verification;
+    private final BackupRepository repository;
+    private final Set<PieceName> searched = new HashSet<>();
+
+    public BackupVerifier(BackupContext context, BackupRepository repository, JobControl control) {
+        this.context = context;
+        this.control = control;
+        this.verification = new Verification(context, repository, control);
+        this.repository = repository;
+    }
+
+    /**
+     * A verified backup.
+     *
+     * @param result of the verification
+     * @param newDamage whether the backup is damaged and no earlier verification has found that
+     * @param stored whether the result is stored beside the backup, and those of the others too; false if the location cannot be written
+     * @param others the results of other backups that have the same damaged pieces, unless that was known
+     */
+    public record Verified(
+            VerificationResult result, boolean newDamage, boolean stored, List<VerificationResult> others) {}
+
+    /** Reads the manifests of all backups that the job will verify, so that its progress has a total. Without an answer there is none. */
+    public void announceTotal(List<BackupId> ids) throws InterruptedIOException {
+        try {
+            verification.announceTotal(ids);
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            control.log(Sentences.join("The size of the backups is unknown", Repositories.describe(e)));
+        }
+    }
+
+    /**
+     * Verifies one backup. Succeeds if the result cannot be stored.
+     *
+     * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, or is deleted meanwhile
+     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws IOException if the store fails while the backup is read; there is no result then
+     */
+    public Verified verify(BackupId id) throws IOException, RejectedRequestException {
+        // To find the earlier results reads the names of a whole directory, which can have thousands of tombstones.
+        verification.requireExists(id);
+        List<VerificationName> earlier = repository.verifications().of(id);
+        return record(verification.run(id), earlier);
+    }
+
+    /**
+     * Verifies only the lengths and hashes of a backup, and says so in its result.
+     *
+     * @param earlier the results that were listed before the first of the known pieces was read
+     * @param known the pieces that are not read again
+     */
+    Verified verifyHashes(BackupId id, List<VerificationName> earlier, ReadPieces known)
+            throws IOException, RejectedRequestException {
+        return record(verification.run(id, Optional.of(known)), earlier);
+    }
+
+    /** Tells whether the last phase of the job's progress is that of a backup. */
+    boolean hasBegun(BackupId id) {
+        return verification.hasBegun(id);
+    }
+
+    private Verified record(VerificationResult result, List<VerificationName> earlier) throws IOException {
+        Map<VerificationName, VerificationResult> standing =
+                result.decrypted() ? Map.of() : damageFoundWithKey(earlier);
+        if (result.isFine() && !standing.isEmpty()) {
+            control.log("Backup " + result.id()
+                    + " has the right hashes, but stays damaged until a node with its private key has verified it.");
+            return new Verified(standing.values().iterator().next(), false, true, List.of());
+        }
+        ResultWriter writer = new ResultWriter(context, repository, control);
+        if (!result.isFine()) {
+            writer.logDamage(result);
+        }
+        List<VerificationResult> others = share(result, writer);
+        writer.store(
+                result,
+                result.outcome(),
+                earlier.stream()
+                        .filter(name -> !standing.containsKey(name) && isReplaced(name.outcome(), result))
+                        .toList());
+        boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
+        return new Verified(result, !result.isFine() && !knownBefore, writer.storedAll(), others);
+    }
+
+    private List<VerificationResult> share(VerificationResult result, ResultWriter writer) throws IOException {
+        Optional<Manifest> backup = result.outcome() == Outcome.DAMAGED ? readable(result.id()) : Optional.empty();
+        if (backup.isEmpty()) {
+            return List.of();
+        }
+        TransferControl reading = new TransferControl(context.throttle(), bytes -> {}, control::awaitSlot);
+        return writer.share(backup.get(), result, Optional.of(reading), searched).stream()
+                .filter(other -> !other.id().equals(result.id()))
+                .toList();
+    }
+
+    private Optional<Manifest> readable(BackupId id) throws IOException {
+        try {
+            return repository.manifests().backup(id);
+        } catch (BadManifestException e) {
+            return Optional.empty(); // Each node sees for itself that the manifest is corrupt.
+        }
+    }
+
+    /**
+     * Stores that a rehearsal has restored a whole backup, and so has read every byte of it.
+     *
+     * @param earlier the results that were stored before the rehearsal
+     * @return false if the result cannot be stored
+     */
+    public boolean recordRestore(Manifest backup, List<VerificationName> earlier) throws IOException {
+        int files = (int) backup.files().count();
+        ResultWriter writer = new ResultWriter(context, repository, control);
+        writer.store(
+                VerificationResult.of(backup.id(), backup.token(), files, List.of()),
+                Outcome.VERIFIED_BY_RESTORE,
+                earlier);
+        return writer.storedAll();
+    }
+
+    /**
+     * Logs and stores that a file of a backup is missing, corrupt or in doubt, as a restore has found. Stores nothing twice.
+     *
+     * @return the new results of other backups of its series, and its own last; none if the backup does not exist any more
+     * @throws IOException if the store fails
+     */
+    public List<VerificationResult> recordDamage(BackupId id, ObjectName file, String reason) throws IOException {
+        Optional<Manifest> backup = readable(id);
+        if (backup.isEmpty()) {
+            return List.of();
+        }
+        String token = backup.get().token();
+        List<DamagedFile> found = new ArrayList<>(List.of(verification.damagedFile(file, reason)));
+        ResultWriter writer = new ResultWriter(context, repository, control);
+        List<VerificationResult> results = new ArrayList<>();
+        for (VerificationResult affected :
+                writer.share(backup.get(), VerificationResult.of(id, token, 1, found), Optional.empty(), searched)) {
+            if (affected.id().equals(id)) {
+                affected.findings().stream()
+                        .filter(other -> !other.file().equals(file))
+                        .forEach(found::add);
+            } else {
+                results.add(affected);
+            }
+        }
+        VerificationResult own = VerificationResult.of(id, token, found.size(), found);
+        if (!repository.verifications().cover(id, found)) {
+            writer.logDamageOfRestore(own);
+            writer.store(own, Outcome.DAMAGED, List.of());
+        }
+        results.add(own);
+        return results;
+    }
+
+    /**
+     * Stores damage that was found before results were stored beside the backups. Does nothing if a later result exists, or the id now belongs
+     * to another backup or to none.
+     */
+    public void recordEarlierDamage(VerificationResult result, Instant foundAt) throws IOException {
+        Instant second = foundAt.truncatedTo(ChronoUnit.SECONDS);
+        try {
+            Optional<String> token = repository.manifests().backup(result.id()).map(Manifest::token);
+            if (token.isPresent()
+                    && token.equals(result.token())
+                    && repository.verifications().of(result.id()).stream()
+                            .allMatch(name -> name.outcome() == Outcome.UNREADABLE
+                                    || name.time().isBefore(second))) {
+                repository
+                        .verifications()
+                        .add(
+                                new VerificationRecord(foundAt, context.nodeId(), result),
+                                Outcome.DAMAGED,
+                                context.random());
+            }
+        } catch (BadManifestException e) {
+            // Each node sees for itself that the manifest is corrupt.
+        }
+    }
+
+    /** Such damage may be in a file that has the right hash. So only a node with a key can tell that it is gone. */
+    private Map<VerificationName, VerificationResult> damageFoundWithKey(List<VerificationName> results)
+            throws IOException {
+        Map<VerificationName, VerificationResult> damage = new LinkedHashMap<>();
+        for (VerificationName name : results) {
+            if (name.outcome() == Outcome.DAMAGED) {
+                repository
+                        .verifications()
+                        .read(name)
+                        .map(VerificationRecord::result)
+                        .filter(result -> result.decrypted()
+                                && !result.findings().stream().allMatch(DamagedFile::isDoubt))
+                        .ifPresent(result -> damage.put(name, result));
+            }
+        }
+        return damage;
+    }
+
+    private static boolean isReplaced(Outcome earlier, VerificationResult latest) {
+        return switch (latest.outcome()) {
+            // A node that cannot read the manifest has read no other file.
+            case UNREADABLE -> earlier == Outcome.UNREADABLE;
+            case VERIFIED_STORED -> earlier != Outcome.VERIFIED && earlier != Outcome.VERIFIED_BY_RESTORE;
+            // To read a backup proves less than to restore it.
+            case VERIFIED -> earlier != Outcome.VERIFIED_BY_RESTORE;
+            case VERIFIED_BY_RESTORE -> true;
+            // A backup in doubt may still be the last verified copy, which retention must keep.
+            case DAMAGED -> !latest.hasDoubt() || !earlier.isFine();
+        };
+    }
+}

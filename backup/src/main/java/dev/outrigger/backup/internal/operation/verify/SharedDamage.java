@@ -1,0 +1,182 @@
+package dev.outrigger.backup.internal.operation.verify;
+
+import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.names.PieceName;
+import dev.outrigger.backup.internal.format.names.RunId;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
+import dev.outrigger.backup.internal.repository.pieces.Piece;
+import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceStore;
+import dev.outrigger.backup.internal.repository.series.Series;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the backups of a series that its damage affects. Changes nothing. Used by one thread, once. */
+final class SharedDamage {
+
+    /** Bounds the memory. A backup that has none of so many damaged pieces is left to its own verification. */
+    static final int MAX_PIECES = 10_000;
+
+    private final BackupRepository repository;
+    private final PieceStore pieces;
+    private final Series series;
+
+    /** The reasons, by the damaged pieces. */
+    private final Map<PieceName, String> reasons = new HashMap<>();
+
+    private final Set<RunId> runs = new HashSet<>();
+
+    /** Present if all lists are held against a listing. */
+    private Optional<PieceStore.Check> listing = Optional.empty();
+
+    SharedDamage(BackupRepository repository, SeriesId series) throws IOException {
+        this.repository = repository;
+        this.pieces = repository.pieces();
+        this.series = new Series(repository, series);
+    }
+
+    /** Adds the piece that the reason of a finding names, if it names one. */
+    void add(String reason) {
+        Piece.namedBy(reason).ifPresent(piece -> {
+            reasons.put(piece, reason);
+            runs.add(piece.run());
+        });
+    }
+
+    Set<PieceName> pieces() {
+        return reasons.keySet();
+    }
+
+    /** Adds all lists and pieces that are missing. What has removed one file has mostly removed others, and a job stops at the first. */
+    void addMissing() throws IOException {
+        try {
+            listing = Optional.of(series.checkByListing());
+        } catch (StoreException e) {
+            if (!e.mayConcernOneObject()) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * Reads the rest of each damaged shard. A reader stops at the first damaged piece, and other backups may share only later ones: the very
+     * first has the time of its backup.
+     */
+    void addHidden(Manifest damaged, List<DamagedFile> findings, TransferControl reading) throws IOException {
+        PieceStore.Check collect = piece -> {
+            if (reasons.size() < MAX_PIECES && !reasons.containsKey(piece.name())) {
+                try {
+                    pieces.findDamage(piece, reading).ifPresent(this::add);
+                } catch (FailedReadException e) {
+                    doubt(e, damaged).ifPresent(this::add);
+                }
+            }
+            return Optional.empty();
+        };
+        Set<ObjectName> lists = findings.stream()
+                .filter(finding -> Piece.namedBy(finding.reason()).isPresent())
+                .map(DamagedFile::file)
+                .collect(Collectors.toSet());
+        for (ManifestShard shard : shardsOf(damaged)) {
+            try {
+                if (lists.contains(shard.file().name())) {
+                    findDamage(damaged, shard, collect);
+                }
+            } catch (StoreException e) {
+                // A piece that times out for ever must not keep the known damage from being stored.
+            }
+        }
+    }
+
+    /** Returns a result for each affected backup, unless its stored results have that damage. */
+    List<VerificationResult> unrecorded(WriterName writer, JobControl control) throws IOException {
+        List<VerificationResult> results = new ArrayList<>();
+        if (listing.isEmpty() && reasons.isEmpty()) {
+            return results;
+        }
+        series.searchBackups(writer, backup -> {
+            control.throwIfStopped();
+            List<DamagedFile> found = findingsOf(backup);
+            // The files of a backup that was deleted meanwhile are gone for a good reason.
+            if (!found.isEmpty()
+                    && !repository.verifications().cover(backup.id(), found)
+                    && repository.manifests().state(backup.id()).mayExist()) {
+                // A wrong hash needs no key to be found, and none to be found gone.
+                VerificationResult result = VerificationResult.of(backup.id(), backup.token(), found.size(), found);
+                results.add(backup.recipients().encrypt() ? result.ofStoredBytes() : result);
+            }
+        });
+        return results;
+    }
+
+    private static List<ManifestShard> shardsOf(Manifest backup) {
+        return backup.tables().stream()
+                .flatMap(table -> table.shards().stream())
+                .toList();
+    }
+
+    private List<DamagedFile> findingsOf(Manifest backup) throws IOException {
+        List<ManifestShard> suspects = shardsOf(backup).stream()
+                .filter(shard -> listing.isPresent()
+                        || !Collections.disjoint(
+                                runs, shard.pieces().orElseThrow().runs()))
+                .toList();
+        return repository
+                .requests()
+                .atMost(PieceList.MAX_OPEN)
+                .map(suspects, shard -> findingOf(backup, shard))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<DamagedFile> findingOf(Manifest backup, ManifestShard shard) throws IOException {
+        return findDamage(backup, shard, this::knownDamage)
+                .map(reason -> DamagedFile.of(shard.file().name(), reason).withShardName(shard.name()));
+    }
+
+    private Optional<String> knownDamage(Piece piece) throws IOException, InterruptedException {
+        Optional<String> reason = Optional.ofNullable(reasons.get(piece.name()));
+        return reason.isPresent() || listing.isEmpty() ? reason : listing.get().findDamage(piece);
+    }
+
+    private Optional<String> findDamage(Manifest backup, ManifestShard shard, PieceStore.Check check)
+            throws IOException {
+        try {
+            return pieces.findDamage(shard, check);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Interrupts.toIoException(e);
+        } catch (FailedReadException e) {
+            return Optional.of(doubt(e, backup).orElseThrow(() -> e));
+        } catch (StoreException e) {
+            if (!e.isPermanent()) {
+                throw e;
+            }
+            return Optional.empty(); // Its own verification reports that it is archived.
+        }
+    }
+
+    private Optional<String> doubt(FailedReadException failure, Manifest backup) throws IOException {
+        return repository.isDoubt(failure, backup.id()) ? Optional.of(failure.reason()) : Optional.empty();
+    }
+}

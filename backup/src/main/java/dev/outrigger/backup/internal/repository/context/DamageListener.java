@@ -1,0 +1,17 @@
+package dev.outrigger.backup.internal.repository.context;
+
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.store.Location;
+
+/** Receives damage that a restore finds. Called by several threads, before the restore fails. Does not throw. */
+@FunctionalInterface
+public interface DamageListener {
+
+    /**
+     * Called when a file of a backup is missing, corrupt or in doubt.
+     *
+     * @param reason for people
+     */
+    void damaged(Location location, BackupId backup, BackupFile file, String reason);
+}

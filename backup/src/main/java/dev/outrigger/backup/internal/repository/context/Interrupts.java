@@ -1,0 +1,45 @@
+package dev.outrigger.backup.internal.repository.context;
+
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Separates an interrupt of the thread from a failure of the work that it was doing. */
+public final class Interrupts {
+
+    private Interrupts() {}
+
+    /**
+     * Throws if an exception comes from an interrupt: it then says nothing about the table that the thread worked on. The thread's
+     * interrupt flag is set afterwards.
+     */
+    public static void throwIfInterrupted(Throwable e) throws InterruptedIOException {
+        if (e instanceof InterruptedException) {
+            Thread.currentThread().interrupt();
+        }
+        // A store throws exactly this type if one of several threads was interrupted. Subclasses are timeouts.
+        if (Thread.currentThread().isInterrupted() || e.getClass() == InterruptedIOException.class) {
+            throw toIoException(e);
+        }
+    }
+
+    /** Returns an interrupt as an {@code IOException}. */
+    public static InterruptedIOException toIoException(Throwable cause) {
+        InterruptedIOException interrupted = new InterruptedIOException("interrupted");
+        interrupted.initCause(cause);
+        return interrupted;
+    }
+
+    /** Waits until threads have ended, at most for a time in all. If the caller is interrupted, returns at once and keeps the flag. */
+    public static void join(List<Thread> threads, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try {
+            for (Thread thread : threads) {
+                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.outrigger.backup.internal.repository.context;
+
+import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.RestoreTarget;
+import dev.outrigger.backup.spi.Throttle;
+
+/**
+ * The node that tables are restored to, and the settings of restores.
+ *
+ * @param product the name of the product whose backups are accepted
+ * @param target puts restored tables in place
+ * @param plans stores the plans of restores
+ * @param throttle limits the transfer rate
+ * @param rehearsalThrottle takes its place in a rehearsal
+ * @param parallelShards how many shards are fetched at once; 1 or more
+ * @param damageListener receives the damage that a restore finds
+ * @param priority has rehearsals give way to restores
+ * @param knownFiles those of the node's backups; a restore drops what they say about its table
+ */
+public record RestoreContext(
+        String product,
+        RestoreTarget target,
+        PlanStore plans,
+        Throttle throttle,
+        Throttle rehearsalThrottle,
+        int parallelShards,
+        DamageListener damageListener,
+        RestorePriority priority,
+        KnownFiles knownFiles) {
+
+    /** @throws IllegalArgumentException if {@code parallelShards} is less than 1 */
+    public RestoreContext {
+        if (parallelShards < 1) {
+            throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 1)");
+        }
+    }
+
+    /** Creates the settings of a node whose rehearsals have the throttle of its restores, and that knows no file. */
+    public RestoreContext(
+            String product,
+            RestoreTarget target,
+            PlanStore plans,
+            Throttle throttle,
+            int parallelShards,
+            DamageListener damageListener,
+            RestorePriority priority) {
+        this(product, target, plans, throttle, throttle, parallelShards, damageListener, priority, new KnownFiles());
+    }
+
+    /** Returns the settings of a rehearsal, which stops when a restore needs the node. */
+    public RestoreContext forRehearsal() {
+        Throttle stopping = bytes -> {
+            priority.throwIfRestoring();
+            return rehearsalThrottle.delay(bytes);
+        };
+        return new RestoreContext(
+                product, target, plans, stopping, stopping, parallelShards, damageListener, priority, knownFiles);
+    }
+
+    /**
+     * Checks that a restore can stage so many bytes. If not, first waits for stopped rehearsals to remove their files.
+     *
+     * @param largestTable the part of them that belongs to the largest table
+     * @throws RejectedRequestException with {@code NO_SPACE} if there is not enough space
+     * @throws Exception if the host does not know it
+     */
+    public void requireSpace(long needed, long largestTable) throws Exception {
+        long usable = target.usableBytes();
+        if (usable < needed && priority.isRehearsing()) {
+            priority.awaitRehearsals();
+            usable = target.usableBytes();
+        }
+        if (usable < needed) {
+            throw new RejectedRequestException(
+                    RejectedRequestException.Reason.NO_SPACE,
+                    "The restore needs " + ReadableUnits.size(needed) + ", but the volume of this node's data has only "
+                            + ReadableUnits.size(usable) + " free. Free " + ReadableUnits.size(needed - usable)
+                            + " more there or enlarge it" + otherRemedy(needed, largestTable, usable));
+        }
+    }
+
+    private static String otherRemedy(long needed, long largestTable, long usable) {
+        if (largestTable <= usable) {
+            return ", or name fewer tables in table_names. Tables that replace existing ones can be restored one by one.";
+        }
+        return (largestTable < needed ? ". The largest table alone needs " + ReadableUnits.size(largestTable) : "")
+                + ". If a table to be replaced has a directory of its own, you can also stop the node, move that table to another volume,"
+                + " and start with backup-paused=true, which pauses schedules and retention.";
+    }
+}

@@ -1,0 +1,110 @@
+package dev.outrigger.backup.internal.repository.pieces;
+
+import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.archive.tar.CompressedInput;
+import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.format.archive.tar.StoredInput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The compressed data of a shard in pieces. Checks length and hash of each piece before the next one begins. Used by one thread. */
+public final class PieceInput extends CompressedInput {
+
+    private final PieceStore store;
+    private final PieceQueue queue;
+    private final UnaryOperator<InputStream> decryption;
+
+    /** The piece that is being read, or was read last. */
+    private PieceQueue.@Nullable Opened piece;
+
+    /** Null between two pieces. */
+    private @Nullable StoredInput content;
+
+    /** Why the next piece could not be opened. */
+    private @Nullable IOException failure;
+
+    PieceInput(PieceStore store, PieceQueue queue, UnaryOperator<InputStream> decryption) {
+        this.store = store;
+        this.queue = queue;
+        this.decryption = decryption;
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+        while (true) {
+            if (content == null) {
+                content = openNext();
+            }
+            if (content == null) {
+                return -1;
+            }
+            int got = content.read(buffer, offset, length);
+            if (got >= 0) {
+                return got;
+            }
+            content.verify();
+            content = null;
+        }
+    }
+
+    private @Nullable StoredInput openNext() throws IOException {
+        try {
+            closePiece();
+            piece = queue.next().orElse(null);
+        } catch (IOException e) {
+            failure = e;
+            throw e;
+        }
+        if (piece == null) {
+            return null;
+        }
+        Piece expected = piece.piece();
+        InputStream stored = piece.stored().orElseThrow(() -> new CorruptArchiveException(expected.missing()));
+        return new StoredInput(
+                stored, decryption, expected.bytes(), expected.sha256().hex());
+    }
+
+    private void closePiece() throws IOException {
+        if (piece != null && piece.stored().isPresent()) {
+            piece.stored().get().close();
+        }
+    }
+
+    @Override
+    public void rethrowFailure() throws IOException {
+        if (failure != null) {
+            throw failure;
+        }
+        if (content != null) {
+            content.rethrowFailure();
+        }
+    }
+
+    /** Does nothing: the list and each piece were checked at their ends. */
+    @Override
+    public void verify() {}
+
+    /**
+     * Closes this stream after the tar was found corrupt, and tells whether a piece is the reason. A decoder may fail before the end of the
+     * piece, so its hash is checked by another read.
+     */
+    public Optional<String> findDamagedPiece() throws IOException, InterruptedException {
+        close();
+        if (piece == null) {
+            return Optional.empty();
+        }
+        return piece.stored().isEmpty()
+                ? Optional.of(piece.piece().missing())
+                : store.findDamage(piece.piece(), TransferControl.NONE);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (queue) {
+            closePiece();
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package dev.outrigger.backup.internal.repository.pieces;
+
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.names.PieceName;
+import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.backup.store.ObjectExistsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectSink;
+import dev.outrigger.backup.store.ObjectStatus;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreCaveat;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import javax.crypto.Mac;
+import org.jspecify.annotations.Nullable;
+
+/** The files in {@code pieces/} at one location, and the lists that name them. Safe for use by many threads. */
+public final class PieceStore {
+
+    private final ObjectStore lists;
+    private final ObjectStore store;
+    private final ManifestSigner signer;
+
+    /** @param location the store of the backups */
+    public PieceStore(ObjectStore location, ManifestSigner signer) throws IOException {
+        this.lists = location;
+        this.store = location.pieces();
+        this.signer = signer;
+    }
+
+    /** Receives the pieces of a listing, one after another. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(PieceName name, long bytes) throws IOException;
+    }
+
+    /** Writes a member file or a damage mark, unless it exists. It is never replaced, since its age tells how long the series is locked. */
+    public void add(SeriesFile name) throws IOException {
+        try {
+            store.putIfAbsent(name.file(), new byte[0]);
+        } catch (ObjectExistsException e) {
+            // An earlier attempt has written it, or another node.
+        }
+    }
+
+    /** Lists the member files of some series. */
+    public Set<SeriesFile.Member> members(Collection<SeriesId> series) throws IOException {
+        Set<SeriesFile.Member> members = new LinkedHashSet<>();
+        store.forEach(
+                series.stream().map(SeriesFile.Member::prefix).toList(),
+                object -> SeriesFile.Member.parse(object.name()).ifPresent(members::add));
+        return members;
+    }
+
+    /** Tells whether a member file or a damage mark exists, and how the store protects it. */
+    public Optional<ObjectStore.Protection> find(SeriesFile name) throws IOException {
+        return store.protection(name.file());
+    }
+
+    public boolean isDamaged(SeriesId series) throws IOException {
+        return find(new SeriesFile.DamageMark(series)).isPresent();
+    }
+
+    /** Lists the pieces of some series. The visitor may remove pieces. */
+    public void forEach(Collection<SeriesId> series, Visitor visitor) throws IOException {
+        store.forEach(series.stream().map(PieceName::prefix).toList(), object -> visit(object, visitor));
+    }
+
+    /** Lists the pieces of all series. */
+    public void forEach(Visitor visitor) throws IOException {
+        store.forEach(object -> visit(object, visitor));
+    }
+
+    private static void visit(StoredObject object, Visitor visitor) throws IOException {
+        Optional<PieceName> name = PieceName.parse(object.name());
+        if (name.isPresent()) {
+            visitor.visit(name.get(), object.bytes());
+        }
+    }
+
+    /** Returns the files that somebody has begun to write, and not finished. */
+    public Set<ObjectName> unfinished() throws IOException {
+        // Each denied request is an entry in somebody's audit log.
+        return store.caveats().contains(StoreCaveat.HIDES_UPLOADS) ? Set.of() : store.unfinished();
+    }
+
+    /** Removes the unfinished writes of a file that nobody needs any more, and returns their number. */
+    public int removeUnfinished(ObjectName name) throws IOException {
+        return store.removeUnfinished(name.value(), false);
+    }
+
+    /** Removes a piece that no backup can ever name. */
+    public void remove(PieceName name) throws IOException {
+        store.delete(name.file());
+    }
+
+    public Optional<StoredObject> stat(PieceName name) throws IOException {
+        return store.stat(name.file());
+    }
+
+    /** Returns when a piece was written, by the clock of the store, if it exists. */
+    public Optional<Instant> modifiedAt(PieceName name) throws IOException {
+        return store.modifiedAt(name.file());
+    }
+
+    /** Fills a listing with the pieces of a series. */
+    public void listAll(SeriesId series, PieceListing listing, JobControl control) throws IOException {
+        listing.fill(visitor -> store.forEach(PieceName.prefix(series), visitor), control);
+    }
+
+    /** Fills a listing with pieces of a series that are certainly not archived. See {@link ObjectStore#forEachReadable}. */
+    public void listReadable(SeriesId series, PieceListing listing, JobControl control) throws IOException {
+        listing.fill(visitor -> store.forEachReadable(PieceName.prefix(series), visitor), control);
+    }
+
+    /** Tells whether the list of a shard is intact, and each of its pieces is still the object that was written, and can be read now. */
+    public boolean isUnchanged(ManifestShard shard, PieceListing readable, JobControl control)
+            throws IOException, InterruptedException {
+        ListedPieces listed = listed(readable);
+        Check check = piece -> {
+            control.throwIfStopped();
+            return listed.confirm(piece)
+                            || status(piece).filter(piece::isUnchanged).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(piece.differs());
+        };
+        return findDamage(shard, check).isEmpty();
+    }
+
+    ListedPieces listed(PieceListing readable) {
+        return new ListedPieces(store, readable);
+    }
+
+    Optional<ObjectStatus> status(Piece piece) throws IOException {
+        return StoredFile.of(store, piece).status();
+    }
+
+    /**
+     * Opens the list of a shard.
+     *
+     * @throws CorruptArchiveException if it is missing, or differs from the manifest's hash
+     */
+    public PieceList list(ManifestShard shard) throws IOException {
+        return PieceList.open(lists, shard);
+    }
+
+    /** Opens the list of a shard, and reads it only once. Its lines may be wrong until its end has been read. */
+    public PieceList listUnchecked(ManifestShard shard) {
+        return PieceList.openUnchecked(lists, shard);
+    }
+
+    /** Writes the list of a shard up to its commit. After an outage, the content is written again. */
+    public ObjectSink createList(ObjectName name, long maxBytes, ObjectStore.Content content) throws IOException {
+        return lists.createWith(name, maxBytes, content);
+    }
+
+    /** Looks for damage of one piece. */
+    @FunctionalInterface
+    public interface Check {
+
+        /** Returns the reason, if there is damage. */
+        Optional<String> findDamage(Piece piece) throws IOException, InterruptedException;
+    }
+
+    /** Returns why the list of a shard is damaged, or else the first reason that a check returns for one of its pieces. */
+    public Optional<String> findDamage(ManifestShard shard, Check check) throws IOException, InterruptedException {
+        try (PieceList list = list(shard)) {
+            for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
+                Optional<String> damage = check.findDamage(piece.get());
+                if (damage.isPresent()) {
+                    return damage;
+                }
+            }
+            return Optional.empty();
+        } catch (CorruptArchiveException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reads every stored byte of a piece, and returns the reason if it is damaged. Needs no key. */
+    public Optional<String> findDamage(Piece piece, TransferControl transferControl)
+            throws IOException, InterruptedException {
+        return compare(piece, read(piece), transferControl);
+    }
+
+    /** Reads the list of a shard and every stored byte of the wanted pieces, and returns the reason of the first damage. Needs no key. */
+    public Optional<String> findDamage(ManifestShard shard, Predicate<Piece> wanted, TransferControl transferControl)
+            throws IOException, InterruptedException {
+        try (PieceQueue queue = new PieceQueue(this, list(shard), wanted, store.readAhead())) {
+            for (Optional<PieceQueue.Opened> next = queue.next(); next.isPresent(); next = queue.next()) {
+                Optional<String> damage = compare(next.get().piece(), next.get().stored(), transferControl);
+                if (damage.isPresent()) {
+                    return damage;
+                }
+            }
+            return Optional.empty();
+        } catch (CorruptArchiveException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Optional<String> compare(Piece piece, Optional<InputStream> stored, TransferControl transferControl)
+            throws IOException, InterruptedException {
+        if (stored.isEmpty()) {
+            return Optional.of(piece.missing());
+        }
+        BackupFile file = new BackupFile(piece.name().file(), piece.bytes(), piece.sha256(), Recipients.NONE);
+        return file.matches(stored.get(), transferControl) ? Optional.empty() : Optional.of(piece.differs());
+    }
+
+    /**
+     * Opens the compressed data of a shard.
+     *
+     * @throws CorruptArchiveException if its list is missing, or differs from the manifest's hash
+     */
+    public PieceInput open(ManifestShard shard, UnaryOperator<InputStream> decryption) throws IOException {
+        return new PieceInput(this, new PieceQueue(this, list(shard), piece -> true, store.readAhead()), decryption);
+    }
+
+    Optional<InputStream> read(Piece piece) throws IOException {
+        try {
+            return StoredFile.of(store, piece).open(piece.bytes());
+        } catch (ArchivedObjectsException e) {
+            throw archived(piece.name().series(), e);
+        }
+    }
+
+    /** Returns the failure for a series with archived pieces. To name them all would take a request for each piece. */
+    public static StoreException archived(SeriesId series, @Nullable Throwable cause) {
+        return new StoreException(
+                StoreException.Kind.ARCHIVED,
+                "The store has moved files of this incremental backup to an archive (InvalidObjectState). Thaw the objects "
+                        + ObjectStore.PIECES + "/" + PieceName.prefix(series)
+                        + "* with RestoreObject, and try again when that is done.",
+                "series " + series,
+                cause);
+    }
+
+    StoredObject put(PieceName name, ChunkedBytes content) throws IOException {
+        return store.putPiece(name.file(), content);
+    }
+
+    Mac ids(SeriesId series) {
+        return signer.pieceIds(series);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.Safeguards;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The backup policies of all locations. Only the safeguards change.
+ *
+ * @param policies at most one for each location
+ * @param pauseSet whether the settings of the backups stop all schedules and retention rules
+ * @param ofOperator tells what an operator's settings have changed, if they have changed a policy
+ * @param safeguards what the settings of the sidecar, or the wait for a restore, forbid
+ */
+public record BackupPolicies(
+        List<BackupPolicy> policies, boolean pauseSet, Optional<KeepSettings> ofOperator, Safeguards safeguards) {
+
+    /** Tells people of the pause. */
+    public static final String PAUSED =
+            "backups are paused by the setting backup-paused: nothing scheduled runs, and no retention rule deletes";
+
+    /** @throws IllegalArgumentException if a location has two policies, or a retention rule is malformed */
+    public BackupPolicies {
+        policies = List.copyOf(policies);
+        Set<String> locations = new HashSet<>();
+        for (BackupPolicy policy : policies) {
+            if (!locations.add(policy.location())) {
+                throw new IllegalArgumentException(
+                        "policy: '" + policy.location() + "' (expected: one policy for each location)");
+            }
+            RetentionRule.of(policy);
+        }
+    }
+
+    /** Creates policies that are not paused. */
+    public BackupPolicies(List<BackupPolicy> policies) {
+        this(policies, false, Optional.empty());
+    }
+
+    /** Creates policies whose safeguards are not active. */
+    public BackupPolicies(List<BackupPolicy> policies, boolean pauseSet, Optional<KeepSettings> ofOperator) {
+        this(policies, pauseSet, ofOperator, new Safeguards());
+    }
+
+    /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the safeguards change. */
+    public boolean paused() {
+        return isPausedByOperator() || safeguards.waitsForRestore();
+    }
+
+    private boolean isPausedByOperator() {
+        return pauseSet || safeguards.active().pause();
+    }
+
+    /** Tells people why backups are {@link #paused}. */
+    public String describePause() {
+        return isPausedByOperator()
+                ? PAUSED
+                : "backups are paused while backup-wait-for-restore keeps the node unready: nothing scheduled runs, and no retention rule deletes";
+    }
+
+    /** Returns why no retention rule deletes now, as a clause that can follow "while". */
+    private Optional<String> suspension() {
+        return paused()
+                ? Optional.of("backups are paused")
+                : safeguards.active().retentionStop();
+    }
+
+    /** Returns the warning of a cleanup while no retention rule deletes. */
+    public Optional<String> suspensionWarning() {
+        return paused() ? Optional.of(describePause()) : suspension().map("no retention rule deletes while "::concat);
+    }
+
+    public Optional<BackupPolicy> at(Location location) {
+        return policies.stream()
+                .filter(policy -> policy.location().equals(location.toString()))
+                .findFirst();
+    }
+
+    /** Returns the name of the retention rule for scheduled backups at a location; empty if there is no policy. */
+    public Optional<RuleName> rule(Location location) {
+        return at(location).map(BackupPolicy::rule).map(RuleName::new);
+    }
+
+    /** Returns the retention rule of a location, if it has one. */
+    public Optional<RetentionRule> retention(Location location) {
+        return at(location).flatMap(RetentionRule::of).map(rule -> rule.withSuspension(suspension()));
+    }
+
+    /** Returns the settings that decide which backups stay at a location; empty if there is no policy. */
+    public Optional<KeepSettings> keepSettings(Location location) {
+        return at(location)
+                .map(policy -> ofOperator.orElseGet(() -> KeepSettings.unchanged(policy)))
+                .map(settings ->
+                        settings.withSidecar(safeguards.active().inEffect().map(used -> used.at(location.toString()))));
+    }
+
+    /** Returns these settings if they may be recorded and applied now. A pause records nothing, so that an operator can try settings out. */
+    public Optional<KeepSettings> activeKeepSettings(Location location) {
+        return suspension().isPresent() ? Optional.empty() : keepSettings(location);
+    }
+
+    /** Returns the retention rule of a location with what forgotten settings add to it, to tell people which backups stay. */
+    public Optional<RetentionRule> recordedRetention(BackupRepository repository, WriterName writer)
+            throws IOException {
+        Optional<RetentionRule> own = retention(repository.location());
+        if (own.isEmpty()) {
+            return own;
+        }
+        try {
+            return keepSettings(repository.location())
+                    .orElseThrow()
+                    .rule(repository, writer)
+                    .map(rule -> rule.withSuspension(suspension()));
+        } catch (UnreadableKeepRecordException e) {
+            return own.map(rule -> rule.withSuspension(Optional.of("the recorded keep settings cannot be read")));
+        }
+    }
+
+    /** Returns the retention rule that may delete backups at a location now. */
+    public Optional<RetentionRule> activeRetention(Location location) {
+        return suspension().isPresent() ? Optional.empty() : retention(location);
+    }
+
+    /** Returns how many backups of a rule share their pieces at a location; 0 if they are whole. */
+    public int seriesLength(Location location, RuleName rule) {
+        return at(location)
+                .filter(policy -> policy.rule().equals(rule.value()))
+                .map(policy -> policy.seriesLength().orElse(0))
+                .orElse(0);
+    }
+
+    /** Returns the locations that have a policy. */
+    public List<Location> locations() {
+        List<Location> locations = new ArrayList<>();
+        policies.forEach(policy -> locations.add(Location.parse(policy.location())));
+        return locations;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.KeptPeriods;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of a rule that keeps a backup of each of the last days, weeks, months and years that have one. It keeps what either of the
+ * {@linkplain BackupTimes two clocks} demands, so nothing is lost while one of them is right. It never asks what time it is now. Immutable.
+ *
+ * @param periods how many of each kind
+ * @param zone in which periods begin and end
+ * @param recordedZone a {@linkplain KeepSettings forgotten} zone, whose periods keep backups too
+ */
+public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> recordedZone) {
+
+    /** More periods than the longest series has backups change no estimate that matters. */
+    private static final int MAX_ESTIMATED_PERIODS = 100;
+
+    private static final String WITHOUT_INTERIM =
+            ", since the backups between a replacement notice and the restore may be empty";
+
+    /** Creates a rule with one zone. */
+    public CalendarRule(KeptPeriods periods, ZoneId zone) {
+        this(periods, zone, Optional.empty());
+    }
+
+    /** Returns empty if the policy keeps no period. */
+    static Optional<CalendarRule> of(BackupPolicy policy) {
+        return Optional.of(new CalendarRule(policy.keepPeriods(), policy.times().zone()))
+                .filter(rule -> !rule.units().isEmpty());
+    }
+
+    /** Returns a calendar that keeps every backup that this one or that of the recorded settings keeps. */
+    CalendarRule union(CalendarRule recorded) {
+        return new CalendarRule(
+                new KeptPeriods(
+                        Math.max(periods.daily(), recorded.periods.daily()),
+                        Math.max(periods.weekly(), recorded.periods.weekly()),
+                        Math.max(periods.monthly(), recorded.periods.monthly()),
+                        Math.max(periods.yearly(), recorded.periods.yearly())),
+                zone,
+                Optional.of(recorded.zone).filter(other -> !other.equals(zone)));
+    }
+
+    /**
+     * Returns the backups that stay, with reasons such as {@code daily: 2026-11-30, monthly: 2026-11}.
+     *
+     * @param newestFirst all backups that one writer has made for the rule
+     */
+    Map<BackupId, String> kept(List<WriterBackup> newestFirst) {
+        Map<BackupId, String> reasons = keptInAllZones(newestFirst);
+        // Interim backups may be empty or real, and those of one loss may be real while those of the next are empty.
+        for (long loss : newestFirst.stream()
+                .flatMap(backup -> backup.loss().stream())
+                .collect(Collectors.toCollection(TreeSet::new))) {
+            List<WriterBackup> others = newestFirst.stream()
+                    .filter(backup -> backup.loss().filter(own -> own >= loss).isEmpty())
+                    .toList();
+            keptInAllZones(others).forEach((id, reason) -> reasons.putIfAbsent(id, reason + WITHOUT_INTERIM));
+        }
+        return reasons;
+    }
+
+    private Map<BackupId, String> keptInAllZones(List<WriterBackup> newestFirst) {
+        Map<BackupId, String> reasons = keptInZone(newestFirst);
+        recordedZone.ifPresent(other -> new CalendarRule(periods, other)
+                .keptInZone(newestFirst)
+                .forEach((id, reason) -> reasons.putIfAbsent(id, reason + " in the recorded time zone " + other)));
+        return reasons;
+    }
+
+    private Map<BackupId, String> keptInZone(List<WriterBackup> newestFirst) {
+        Map<BackupId, LocalDate> requested = days(newestFirst, times -> Optional.of(times.requested()));
+        Map<BackupId, LocalDate> stored = days(newestFirst, BackupTimes::stored);
+        Map<BackupId, String> reasons = new HashMap<>();
+        for (PeriodUnit unit : units()) {
+            PeriodWalk walk = new PeriodWalk(unit, unit.countIn(periods));
+            Map<BackupId, String> kept = new HashMap<>(walk.kept(newestFirst, requested));
+            walk.kept(newestFirst, stored)
+                    .forEach((id, reason) -> kept.putIfAbsent(id, reason + " by the clock of the store"));
+            kept.forEach((id, reason) ->
+                    reasons.merge(id, unit.label() + ": " + reason, (first, next) -> first + ", " + next));
+        }
+        newestFirst.stream()
+                .map(WriterBackup::id)
+                .filter(id -> !requested.containsKey(id) || !stored.containsKey(id))
+                .forEach(id -> reasons.putIfAbsent(id, "its date is unknown"));
+        return reasons;
+    }
+
+    /** Estimates how many backups are made from the oldest that stays to the newest, at the moment when these are the fewest. */
+    long reach(Optional<Schedule> schedule) {
+        long reach = 0;
+        for (PeriodUnit unit : units()) {
+            int count = unit.countIn(periods);
+            reach = Math.max(reach, count);
+            if (count > 2 && schedule.isPresent()) {
+                // The newest period may have just begun, and the oldest keeps its last backup.
+                int between = Math.min(count - 2, MAX_ESTIMATED_PERIODS);
+                reach = Math.max(
+                        reach, 2 + schedule.get().runsIn(unit.shortest().multipliedBy(between)));
+            }
+        }
+        return reach;
+    }
+
+    private List<PeriodUnit> units() {
+        return Stream.of(PeriodUnit.values())
+                .filter(unit -> unit.countIn(periods) > 0)
+                .toList();
+    }
+
+    private Map<BackupId, LocalDate> days(List<WriterBackup> backups, Function<BackupTimes, Optional<Instant>> clock) {
+        Map<BackupId, LocalDate> days = new HashMap<>();
+        for (WriterBackup backup : backups) {
+            clock.apply(backup.times()).flatMap(this::dayOf).ifPresent(day -> days.put(backup.id(), day));
+        }
+        return days;
+    }
+
+    private Optional<LocalDate> dayOf(Instant time) {
+        try {
+            return Optional.of(LocalDate.ofInstant(time, zone));
+        } catch (DateTimeException e) {
+            return Optional.empty(); // A manifest can name a time beyond the last year of the calendar.
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.text.TypedValues;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The settings of an operator that decide which backups stay. Their values are texts that the settings accept, in one spelling each. */
+public enum KeepSetting {
+    LAST("backup-keep-last"),
+    FOR("backup-keep-for"),
+    DAILY("backup-keep-daily"),
+    WEEKLY("backup-keep-weekly"),
+    MONTHLY("backup-keep-monthly"),
+    YEARLY("backup-keep-yearly"),
+    TIME_ZONE("backup-time-zone");
+
+    static final String NONE = "none";
+
+    private static final String UTC = "UTC";
+
+    private final String key;
+
+    KeepSetting(String key) {
+        this.key = key;
+    }
+
+    /** Returns the setting with a name such as {@code backup-keep-last}. */
+    public static Optional<KeepSetting> named(String key) {
+        return Stream.of(values()).filter(setting -> setting.key.equals(key)).findFirst();
+    }
+
+    /** Returns the settings with these names, and ignores the names of other settings. */
+    public static Set<KeepSetting> among(Set<String> keys) {
+        return keys.stream().flatMap(key -> named(key).stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the name that an operator types. */
+    public String key() {
+        return key;
+    }
+
+    /** Returns the value of a policy that does not have this setting. */
+    String defaultValue() {
+        return this == TIME_ZONE ? UTC : NONE;
+    }
+
+    String valueIn(BackupPolicy policy) {
+        ZoneId zone = policy.times().zone();
+        return switch (this) {
+            case LAST -> count(policy.keepLast().orElse(0));
+            case FOR -> policy.keepFor().map(DurationText::of).orElse(NONE);
+            case DAILY -> count(policy.keepPeriods().daily());
+            case WEEKLY -> count(policy.keepPeriods().weekly());
+            case MONTHLY -> count(policy.keepPeriods().monthly());
+            case YEARLY -> count(policy.keepPeriods().yearly());
+            case TIME_ZONE -> zone.normalized().equals(ZoneOffset.UTC) ? UTC : zone.getId();
+        };
+    }
+
+    private static String count(int count) {
+        return count == 0 ? NONE : Integer.toString(count);
+    }
+
+    /**
+     * Adds a value to a policy that does not have this setting.
+     *
+     * @throws IllegalArgumentException if the value is not valid
+     */
+    BackupPolicy addTo(BackupPolicy policy, String value) {
+        if (value.equals(defaultValue())) {
+            return policy;
+        }
+        try {
+            return switch (this) {
+                case LAST -> policy.keepLast(Integer.parseInt(value));
+                case FOR -> policy.keepFor(TypedValues.duration(value).orElseThrow(IllegalArgumentException::new));
+                case DAILY -> policy.keepDaily(Integer.parseInt(value));
+                case WEEKLY -> policy.keepWeekly(Integer.parseInt(value));
+                case MONTHLY -> policy.keepMonthly(Integer.parseInt(value));
+                case YEARLY -> policy.keepYearly(Integer.parseInt(value));
+                case TIME_ZONE -> policy.timeZone(ZoneId.of(value));
+            };
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import dev.outrigger.backup.spi.KeptPeriods;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.IsoFields;
+import java.util.Locale;
+
+/** The kinds of periods of which a rule can keep one backup each. */
+enum PeriodUnit {
+    DAILY("days", 1),
+    WEEKLY("weeks", 7),
+    MONTHLY("months", 28),
+    YEARLY("years", 365);
+
+    private final String plural;
+    private final int fewestDays;
+
+    PeriodUnit(String plural, int fewestDays) {
+        this.plural = plural;
+        this.fewestDays = fewestDays;
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    String plural() {
+        return plural;
+    }
+
+    Duration shortest() {
+        return Duration.ofDays(fewestDays);
+    }
+
+    int countIn(KeptPeriods periods) {
+        return switch (this) {
+            case DAILY -> periods.daily();
+            case WEEKLY -> periods.weekly();
+            case MONTHLY -> periods.monthly();
+            case YEARLY -> periods.yearly();
+        };
+    }
+
+    /** Returns the name that ISO 8601 has for the period of a day, such as {@code 2026-W48}. */
+    String periodOf(LocalDate day) {
+        return switch (this) {
+            case DAILY -> day.toString();
+            case WEEKLY -> {
+                int week = day.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
+                yield day.get(IsoFields.WEEK_BASED_YEAR) + (week < 10 ? "-W0" : "-W") + week;
+            }
+            case MONTHLY -> YearMonth.from(day).toString();
+            case YEARLY -> Integer.toString(day.getYear());
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+/** Whether a backup may be deleted. */
+public sealed interface RetentionDecision {
+
+    /** Returns a short text for people. */
+    String description();
+
+    /**
+     * The backup stays.
+     *
+     * @param reason for people
+     */
+    record Keep(String reason) implements RetentionDecision {
+
+        @Override
+        public String description() {
+            return "stays: " + reason;
+        }
+    }
+
+    /**
+     * A rule may delete the backup, if it is as old as the rule demands.
+     *
+     * @param rule that decides
+     */
+    record Delete(RetentionRule rule) implements RetentionDecision {
+
+        @Override
+        public String description() {
+            return rule.suspension()
+                            .map(reason -> "stays while " + reason + "; then ")
+                            .orElse("")
+                    + "retention rule "
+                    + rule.name()
+                    + " may delete it"
+                    + rule.minAge().map(age -> " at an age of " + age).orElse("");
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.outrigger.backup.internal.repository.series;
+
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.ApproximateSet;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ParallelRequests;
+import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceStore;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** One series at a location. Safe for use by many threads. */
+public final class Series {
+
+    private final BackupRepository repository;
+    private final PieceStore pieces;
+    private final SeriesId id;
+
+    public Series(BackupRepository repository, SeriesId id) throws IOException {
+        this.repository = repository;
+        this.pieces = repository.pieces();
+        this.id = id;
+    }
+
+    /** Receives manifests, one after another. All of them together may not fit into memory. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(Manifest backup) throws IOException;
+    }
+
+    /** A shard that cannot be restored, and why. */
+    public record Damage(ManifestShard shard, String reason) {}
+
+    Set<SeriesFile.Member> members() throws IOException {
+        return pieces.members(List.of(id));
+    }
+
+    /**
+     * Visits the backups of the series even if member files are lost. To find them, it reads all manifests of the
+     * series' writer.
+     */
+    public void searchBackups(WriterName writer, Visitor visitor) throws IOException {
+        Set<BackupId> ids = new LinkedHashSet<>();
+
+        try {
+            members().forEach(member -> ids.add(member.id()));
+        } catch (StoreException e) {
+            if (!e.mayConcernOneObject()) { // Otherwise the directory of pieces may be what cannot be read.
+                throw e;
+            }
+        }
+        for (IndexEntry entry : repository.index().entries(writer)) {
+            if (!ids.contains(entry.id()) && isOfSeries(entry.id())) {
+                ids.add(entry.id());
+            }
+        }
+        visit(ids, repository.manifests(), visitor);
+    }
+
+    private boolean isOfSeries(BackupId backup) throws IOException {
+        try {
+            return repository
+                    .manifests()
+                    .backup(backup)
+                    .flatMap(Manifest::series)
+                    .equals(Optional.of(id));
+        } catch (BadManifestException | StoreException e) {
+            return false; // It is most likely of another series, and must not keep this one from its results.
+        }
+    }
+
+    private void visit(Collection<BackupId> ids, StoredManifests manifests, Visitor visitor) throws IOException {
+        for (BackupId member : ids) {
+            Optional<Manifest> backup = backup(manifests, member);
+            if (backup.isPresent()) {
+                visitor.visit(backup.get());
+            }
+        }
+    }
+
+    private boolean isOwnBackup(Manifest found) {
+        return found.status().isBackup() && found.series().equals(Optional.of(id));
+    }
+
+    /** Returns the manifest of a member, if it is a backup of this series and can be read. */
+    Optional<Manifest> backup(StoredManifests manifests, BackupId member) throws IOException {
+        try {
+            return manifests.readOrMalformed(member).filter(this::isOwnBackup);
+        } catch (BadManifestException e) {
+            return Optional.empty(); // The list of backups shows it as corrupt.
+        }
+    }
+
+    /**
+     * Returns until when the store protects the pieces that backups of the series have written; empty if it does not protect all. Each piece is
+     * younger than a member file. The backups count too, because the period of a bucket can become shorter while one is written.
+     */
+    public Optional<Instant> lockedUntil() throws IOException {
+        Set<SeriesFile.Member> members = members();
+        ParallelRequests requests = repository.requests();
+        List<Optional<Instant>> dates = new ArrayList<>(requests.map(
+                members,
+                (SeriesFile.Member member) -> pieces.find(member).flatMap(ObjectStore.Protection::lockedUntil)));
+        ListedManifests manifests = repository.listedManifests();
+        manifests.forEachBatch(
+                manifests.list(members.stream().map(SeriesFile.Member::id).toList()),
+                JobControl.NONE,
+                batch -> batch.stream()
+                        .flatMap(result -> result.manifest().filter(this::isOwnBackup).stream())
+                        .forEach(backup -> dates.add(backup.lockedUntil())));
+        return dates.contains(Optional.empty())
+                ? Optional.empty()
+                : dates.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
+    }
+
+    /**
+     * Finds a shard whose list is damaged, or names a piece that is missing or has another length. Reads the lists and one listing, since a
+     * request for each piece would take minutes. Of more than half a million pieces, only a part is checked.
+     */
+    public Optional<Damage> findMissing(List<ManifestShard> shards) throws IOException {
+        PieceStore.Check check = checkByListing();
+        return repository.requests().atMost(PieceList.MAX_OPEN).map(shards, shard -> findDamage(shard, check)).stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<Damage> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
+        try {
+            return pieces.findDamage(shard, check).map(reason -> new Damage(shard, reason));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Interrupts.toIoException(e);
+        }
+    }
+
+    /** Lists the pieces, and returns a check for those that are missing or have another length. */
+    public PieceStore.Check checkByListing() throws IOException {
+        ApproximateSet listed = new ApproximateSet(id.hashCode());
+        pieces.forEach(List.of(id), (name, bytes) -> listed.add(name + " " + bytes));
+        return piece -> listed.mayContain(piece.name() + " " + piece.bytes())
+                ? Optional.empty()
+                : piece.findDamage(pieces.stat(piece.name()));
+    }
+}

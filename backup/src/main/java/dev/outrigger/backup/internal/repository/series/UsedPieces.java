@@ -1,0 +1,180 @@
+package dev.outrigger.backup.internal.repository.series;
+
+import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.PieceName;
+import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.repository.ApproximateSet;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
+import dev.outrigger.backup.internal.repository.pieces.Piece;
+import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceStore;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Finds out for a {@link Sweep} which pieces of some series are in use: first the runs from the manifests, and then single pieces from the
+ * lists. Whatever cannot be read keeps its runs whole. That holds even if its backup is deleted by now, since a writer that has begun meanwhile
+ * may have it as its base. Used by one thread, once.
+ */
+final class UsedPieces {
+
+    /** Each open list has a buffer. */
+    private static final int MAX_OPEN_LISTS = 16;
+
+    private final BackupRepository repository;
+    private final Function<BackupId, ListedManifests.Entry> entries;
+    private final JobControl control;
+    private final Map<SeriesId, SeriesUse> uses = new LinkedHashMap<>();
+
+    /** The runs that the manifests name. */
+    private final ApproximateSet runs;
+
+    /** The runs of the lists that could not be read. */
+    private final ApproximateSet wholeRuns;
+
+    /** The series whose lists are read. In the others, all named runs stay whole. */
+    private final Set<SeriesId> marked = new HashSet<>();
+
+    private final Set<BackupId> withUnreadList = new HashSet<>();
+
+    private record ShardList(BackupId backup, ManifestShard shard) {}
+
+    UsedPieces(
+            BackupRepository repository,
+            Function<BackupId, ListedManifests.Entry> entries,
+            JobControl control,
+            long seed) {
+        this.entries = entries;
+        this.repository = repository;
+        this.control = control;
+        this.runs = new ApproximateSet(seed);
+        this.wholeRuns = new ApproximateSet(seed);
+    }
+
+    /** Adds the manifest or tombstone of a member. */
+    void add(SeriesFile.Member member, Manifest decided) {
+        if (decided.status().isBackup()) {
+            decided.runs().forEach(run -> runs.add(run.value()));
+            if (decided.series().equals(Optional.of(member.series()))) { // It may have begun again in another one.
+                useOf(member).addBackup(decided);
+            }
+        } else if (decided.status() != ManifestStatus.ABORTED) {
+            addDeleted(member);
+        }
+    }
+
+    void addDeleted(SeriesFile.Member member) {
+        useOf(member).addDeleted();
+    }
+
+    private SeriesUse useOf(SeriesFile.Member member) {
+        return uses.computeIfAbsent(member.series(), SeriesUse::new);
+    }
+
+    /** Chooses the series whose lists are read, after all manifests were added. */
+    void choose(ListReading reading, Set<SeriesId> stopped) {
+        for (SeriesUse use : uses.values()) {
+            if (!stopped.contains(use.series()) && reading.isDue(use)) {
+                marked.add(use.series());
+            }
+        }
+    }
+
+    /** Reads the lists of the chosen series, and marks their pieces. */
+    void mark(PieceMarks marks) throws IOException {
+        for (SeriesUse use : uses.values()) {
+            if (marked.contains(use.series())) {
+                List<ListedManifests.Entry> backups =
+                        use.tokens().keySet().stream().map(entries).toList();
+                repository.listedManifests().forEachBatch(backups, control, batch -> mark(use, batch, marks));
+            }
+        }
+    }
+
+    /** Gives the series up if a manifest has changed. Its runs are known then only as some of those that the series uses. */
+    private void mark(SeriesUse use, List<ListedManifests.Result> readAgain, PieceMarks marks) throws IOException {
+        List<ShardList> lists = new ArrayList<>();
+        for (ListedManifests.Result read : readAgain) {
+            Optional<Manifest> same = read.manifest()
+                    .filter(found -> found.status().isBackup()
+                            && found.token().equals(use.tokens().get(read.id())));
+            if (same.isPresent()) {
+                same.get().tables().stream()
+                        .flatMap(table -> table.shards().stream())
+                        .forEach(shard -> lists.add(new ShardList(read.id(), shard)));
+            } else if (marked.remove(use.series())) {
+                control.log("the used piece groups of series " + use.series() + " stay whole for now: backup "
+                        + read.id().clientId() + " has just been deleted, or its manifest has become unreadable");
+            }
+        }
+        if (marked.contains(use.series())) {
+            PieceStore pieces = repository.pieces();
+            List<Optional<String>> failures =
+                    repository.requests().atMost(MAX_OPEN_LISTS).map(lists, list -> mark(pieces, list.shard(), marks));
+            for (int i = 0; i < lists.size(); i++) {
+                ShardList list = lists.get(i);
+                failures.get(i).ifPresent(reason -> keepWhole(use.series(), list, reason));
+            }
+        }
+    }
+
+    private void keepWhole(SeriesId series, ShardList unread, String reason) {
+        unread.shard().pieces().orElseThrow().runs().forEach(run -> wholeRuns.add(run.value()));
+        if (withUnreadList.add(unread.backup())) {
+            control.log("some piece groups of series " + series + " stay whole: a piece list of backup "
+                    + unread.backup().clientId() + " is unusable (" + reason
+                    + "). Verify that backup, unless it has just been deleted");
+        }
+    }
+
+    /** Returns why the list is unusable, if it is. Its marks then only keep more. Called by several threads. */
+    private Optional<String> mark(PieceStore pieces, ManifestShard shard, PieceMarks marks) throws IOException {
+        control.throwIfStopped();
+        try (PieceList list = pieces.listUnchecked(shard)) {
+            for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
+                control.throwIfStopped();
+                marks.add(piece.get().name());
+            }
+            return Optional.empty();
+        } catch (CorruptArchiveException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        } catch (StoreException e) {
+            if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
+                throw e;
+            }
+            return Optional.of(e.reason());
+        }
+    }
+
+    /** Returns false only if no backup can use a piece that the marks cover. */
+    boolean mayBeUsed(PieceName piece, PieceMarks marks) {
+        String run = piece.run().value();
+        return marked.contains(piece.series())
+                ? marks.contains(piece) || wholeRuns.mayContain(run)
+                : runs.mayContain(run);
+    }
+
+    /** Returns the series of which each list was read. */
+    List<SeriesUse> exact() {
+        return uses.values().stream()
+                .filter(use -> marked.contains(use.series())
+                        && use.tokens().keySet().stream().noneMatch(withUnreadList::contains))
+                .toList();
+    }
+}

@@ -1,5 +1,0 @@
-/** The task queue: its workers, leases and retries, and the stores of tasks. */
-@NullMarked
-package dev.outrigger.backup.internal.task;
-
-import org.jspecify.annotations.NullMarked;

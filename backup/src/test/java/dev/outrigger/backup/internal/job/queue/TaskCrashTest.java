@@ -1,0 +1,225 @@
+package dev.outrigger.backup.internal.job.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import dev.outrigger.backup.ManualClock;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskCanceledException;
+import dev.outrigger.task.TaskLeaseLostException;
+import dev.outrigger.task.TaskOptions;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tasks after a crash. The test drops a queue without closing it, and opens another queue with the same store. */
+class TaskCrashTest {
+
+    private static final TaskOptions ANY = TaskOptions.defaults();
+
+    @RegisterExtension
+    final TaskLog log = new TaskLog(Level.WARN);
+
+    /** Configures a queue that claims tasks but never runs them, as if the process crashed at that moment. */
+    private static TaskQueueBuilder crashing(TaskQueueBuilder builder) {
+        return builder.type("long", ANY, context -> TaskResult.none()).manualTicks(attempt -> {});
+    }
+
+    private static TaskQueueBuilder working(TaskQueueBuilder builder) {
+        return builder.type("long", ANY, context -> TaskResult.of(json -> json.field("by", "the next")));
+    }
+
+    @Test
+    void aRunningTaskContinuesAfterACrash() {
+        ManualTaskQueue first = ManualTaskQueue.of(TaskCrashTest::crashing);
+        Task task = first.enqueue("long", "work");
+        first.tick();
+        assertThat(first.current(task).state()).isEqualTo(TaskState.RUNNING);
+
+        ManualTaskQueue next = first.reopen(TaskCrashTest::working);
+        next.tick();
+
+        assertThat(next.current(task).state()).isEqualTo(TaskState.COMPLETED);
+        assertThat(next.current(task).attempts()).isEqualTo(2);
+    }
+
+    @Test
+    void tasksInFilesContinueAfterACrash(@TempDir Path directory) {
+        ManualClock time = new ManualClock();
+        FileTaskStore old = FileTaskStore.open(directory);
+        ManualTaskQueue first = ManualTaskQueue.withStore(old, time, TaskCrashTest::crashing);
+        Task running = first.enqueue("long", "work");
+        first.tick();
+        Task waiting = first.enqueue("long", "more");
+        old.close(); // Releases the lock, as the system does after a crash.
+
+        try (FileTaskStore store = FileTaskStore.open(directory)) {
+            ManualTaskQueue next = ManualTaskQueue.withStore(store, time, TaskCrashTest::working);
+            next.tick();
+            assertThat(next.current(running).state()).isEqualTo(TaskState.COMPLETED);
+            assertThat(next.current(running).attempts()).isEqualTo(2);
+            assertThat(next.current(waiting).state()).isEqualTo(TaskState.COMPLETED);
+            assertThat(next.current(waiting).attempts()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aTaskThatRunsAtEveryCrashFailsAfterItsLastAttempt() {
+        ManualTaskQueue manual = ManualTaskQueue.of(TaskCrashTest::crashing);
+        Task task = manual.enqueue("long", "poison");
+        for (int attempt = 1; attempt <= 5; attempt++) {
+            manual.tick();
+            assertThat(manual.current(task).state()).isEqualTo(TaskState.RUNNING);
+            manual = manual.reopen(TaskCrashTest::crashing);
+        }
+        manual.tick();
+
+        assertThat(manual.current(task).state()).isEqualTo(TaskState.FAILED);
+        assertThat(manual.current(task).attempts()).isEqualTo(5);
+        assertThat(manual.current(task).lastError())
+                .hasValue("The process has ended during each attempt at this job."
+                        + " Find out why it has crashed or was killed, for example for lack of memory."
+                        + " Then request the job again.");
+        assertThat(manual.queue().stats().failed()).containsEntry("long", 1L);
+    }
+
+    @Test
+    void aTaskCanceledBeforeTheCrashIsStartedForItsCleanup() {
+        ManualTaskQueue first = ManualTaskQueue.of(TaskCrashTest::crashing);
+        Task task = first.enqueue("long", "work");
+        first.tick();
+        first.queue().cancel(task.id());
+        List<String> cleaned = new ArrayList<>();
+        ManualTaskQueue next = first.reopen(builder -> builder.type("long", ANY, context -> {
+            try {
+                context.throwIfStopping();
+            } catch (TaskCanceledException e) {
+                cleaned.add(context.task().payload());
+                throw e;
+            }
+            return TaskResult.none();
+        }));
+        next.tick();
+
+        assertThat(cleaned).containsExactly("work");
+        assertThat(next.current(task).state()).isEqualTo(TaskState.CANCELED);
+    }
+
+    @Test
+    void aWorkerThatLostItsLeaseCannotChangeTheTask() {
+        CompletableFuture<ManualTaskQueue> self = new CompletableFuture<>();
+        List<Throwable> thrown = new ArrayList<>();
+        ManualTaskQueue stale = ManualTaskQueue.of(builder -> builder.type("long", ANY, context -> {
+            self.join().queue().close(); // Does not wait for this handler.
+            self.join().reopen(TaskCrashTest::working).tick();
+            try {
+                context.save("mine");
+            } catch (TaskLeaseLostException e) {
+                thrown.add(e);
+            }
+            assertThatThrownBy(() -> context.progress(TaskProgress.ofPhase("copying")))
+                    .isInstanceOf(TaskLeaseLostException.class);
+            assertThatThrownBy(() -> context.log("line")).isInstanceOf(TaskLeaseLostException.class);
+            assertThatThrownBy(context::throwIfStopping).isInstanceOf(TaskLeaseLostException.class);
+            return TaskResult.of(json -> json.field("by", "the stale one"));
+        }));
+        self.complete(stale);
+        Task task = stale.enqueue("long", "work");
+        stale.tick();
+
+        assertThat(thrown).hasSize(1);
+        Task stored = stale.store().find(task.id()).orElseThrow();
+        assertThat(stored.result().json()).hasValue("{\"by\":\"the next\"}");
+        assertThat(stored.fencingToken()).isEqualTo(2);
+        assertThat(stored.saved()).isEmpty();
+    }
+
+    @Test
+    void anOutcomeIsStoredWhenTheStoreWorksAgain() {
+        FailingTaskStore store = new FailingTaskStore();
+        ManualTaskQueue manual = ManualTaskQueue.withStore(
+                store,
+                new ManualClock(),
+                builder -> builder.type("long", ANY, context -> {
+                    store.failing = true;
+                    return TaskResult.none();
+                }));
+        Task task = manual.enqueue("long", "work");
+        manual.tick();
+        assertThat(manual.current(task).state()).isEqualTo(TaskState.RUNNING);
+        assertThatThrownBy(() -> manual.enqueue("note", "refused")).isInstanceOf(TaskStoreException.class);
+        manual.tick();
+        store.failing = false;
+        manual.tick();
+
+        assertThat(manual.current(task).state()).isEqualTo(TaskState.COMPLETED);
+        assertThat(manual.current(task).attempts()).isEqualTo(1);
+    }
+
+    /** The task once counted as running from then on, until the process ended. Later it lost an attempt each time. */
+    @Test
+    void aTaskWhoseWorkerHadNoMemoryToStoreTheOutcomeIsTriedAgain() {
+        ManualClock clock = new ManualClock();
+        List<Throwable> thrown = new ArrayList<>();
+        ManualTaskQueue manual = ManualTaskQueue.withStore(
+                new MemoryTaskStore(),
+                clock,
+                builder -> builder.manualTicks(worker -> {
+                            try {
+                                worker.run();
+                            } catch (OutOfMemoryError e) {
+                                thrown.add(e); // It ends a thread of the pool.
+                            }
+                        })
+                        .type("large", ANY, context -> {
+                            clock.setFailing(true);
+                            return TaskResult.none();
+                        }));
+        Task task = manual.enqueue("large", "work");
+        manual.tick();
+        assertThat(thrown).hasSize(1);
+        clock.setFailing(false);
+        manual.tick();
+
+        assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
+        assertThat(manual.current(task).attempts()).isZero();
+    }
+
+    /** The log once got two stack traces a second for each running task. */
+    @Test
+    void aTaskThatCannotBeStoredWhileItRunsIsTriedAgainAfterTenSeconds() {
+        FailingTaskStore store = new FailingTaskStore();
+        ManualTaskQueue manual = ManualTaskQueue.withStore(store, new ManualClock(), TaskCrashTest::crashing);
+        manual.enqueue("long", "work");
+        manual.tick();
+        store.failing = true;
+        for (int second = 0; second < 20; second++) {
+            manual.tickAfter(Duration.ofSeconds(1));
+        }
+        assertThat(log.lines()).hasSize(2).allMatch(line -> line.contains("could not be stored"));
+    }
+
+    @Test
+    void aFailedClaimIsTriedAgainLater() {
+        FailingTaskStore store = new FailingTaskStore();
+        ManualTaskQueue manual = ManualTaskQueue.withStore(store, new ManualClock(), builder -> builder);
+        manual.enqueue("note", "work");
+        store.failing = true;
+        manual.tick();
+        assertThat(manual.queue().tick()).isEqualTo(Duration.ofSeconds(5));
+        store.failing = false;
+        manual.tick();
+        assertThat(manual.handledPayloads()).isEmpty();
+        manual.tickAfter(Duration.ofSeconds(5));
+        assertThat(manual.handledPayloads()).containsExactly("work");
+    }
+}

@@ -1,0 +1,126 @@
+package dev.outrigger.backup.internal.node.upkeep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.MaintenanceRequest;
+import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskLease;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class RecurringJobTest {
+
+    private static final Location AT = Location.parse("s3://bucket/backups");
+    private static final RecurringJob DAILY = RecurringJob.of(
+                    new BackupPolicies(List.of(BackupPolicy.at(AT.toString()).proveEvery(Duration.ofDays(1)))))
+            .get(0);
+    private static final MaintenanceRequest SCHEDULED = new MaintenanceRequest.All(AT, false);
+    private static final MaintenanceRequest REQUESTED = new MaintenanceRequest.One(AT, new BackupId("b1"), false);
+
+    private static Instant day(int number) {
+        return Instant.EPOCH.plus(Duration.ofDays(number));
+    }
+
+    private static Task job(int day, MaintenanceRequest request, TaskState state) {
+        return job(day, request, state, TaskProgress.NONE);
+    }
+
+    private static Task job(int day, MaintenanceRequest request, TaskState state, TaskProgress progress) {
+        return new Task(
+                new TaskId("00000000000" + day + "-0000-0000000000000000"),
+                1,
+                TaskRequest.of(RehearsalTask.TYPE, request.encode()),
+                state,
+                1,
+                0,
+                day(day),
+                1,
+                Optional.of(new TaskLease("worker", day(day))).filter(any -> state == TaskState.RUNNING),
+                false,
+                progress,
+                Optional.empty(),
+                Optional.of("no space"),
+                TaskResult.none(),
+                day(day),
+                day(day),
+                Optional.of(day(day)).filter(any -> state.isFinal()));
+    }
+
+    private static Optional<Stoppage> stoppage(List<Task> newestFirst, Instant settledUntil) {
+        return DAILY.stoppage(newestFirst, settledUntil, LibraryNames.unchanged());
+    }
+
+    private static Task failed(int day) {
+        return job(day, SCHEDULED, TaskState.FAILED);
+    }
+
+    @Test
+    void aMemberForgetsTheFailuresBeforeASuccessOfAnother() {
+        assertThat(stoppage(List.of(failed(4), failed(2)), day(1))).isPresent();
+        assertThat(stoppage(List.of(failed(4), failed(2)), day(3))).isEmpty();
+    }
+
+    @Test
+    void aRequestedRehearsalCountsOnlyIfItSucceeds() {
+        assertThat(stoppage(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(0)))
+                .isEmpty();
+        assertThat(stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(0)))
+                .isEmpty();
+    }
+
+    @Test
+    void aJobHangsIfItRunsForADayWithoutProgress() {
+        HangingJobs hanging = new HangingJobs();
+        long day = Duration.ofDays(1).toNanos();
+        List<Task> first = List.of(job(1, SCHEDULED, TaskState.RUNNING));
+        List<Task> second = List.of(job(2, SCHEDULED, TaskState.RUNNING));
+
+        assertThat(hanging.find(List.of(DAILY), first, 0)).isEmpty();
+        assertThat(hanging.find(List.of(DAILY), second, day)).isEmpty();
+        assertThat(hanging.find(List.of(DAILY), second, 2 * day)).hasSize(1);
+    }
+
+    /** Its counts stay at those of the earlier attempt until it has caught up, which takes days at a low rate. */
+    @Test
+    void aJobThatReadsAgainAfterARestartDoesNotHang() {
+        HangingJobs hanging = new HangingJobs();
+        Duration day = Duration.ofDays(1);
+
+        for (int days = 0; days < 3; days++) {
+            TaskProgress progress = TaskProgress.NONE.remainingSeconds(OptionalLong.of((5 - days) * day.toSeconds()));
+            List<Task> jobs = List.of(job(1, SCHEDULED, TaskState.RUNNING, progress));
+
+            assertThat(hanging.find(List.of(DAILY), jobs, days * day.toNanos())).isEmpty();
+        }
+    }
+
+    @Test
+    void theKeptJobsTellTheSameAsAll() {
+        List<Task> all =
+                List.of(failed(6), failed(5), failed(4), failed(3), job(2, SCHEDULED, TaskState.COMPLETED), failed(1));
+
+        Set<TaskId> ids = DAILY.jobsToKeep(all).collect(Collectors.toSet());
+
+        assertThat(ids).hasSize(3);
+        assertThat(stoppage(all.stream().filter(job -> ids.contains(job.id())).toList(), day(0)))
+                .isPresent()
+                .isEqualTo(stoppage(all, day(0)));
+    }
+}
