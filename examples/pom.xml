@@ -17,7 +17,7 @@
     <description>Real nodes that carry the sidecar, and what it is measured with</description>
 
     <modules>
-        <module>test-support</module>
+        <module>testing/support</module>
         <module>minimal</module>
         <module>kv-node</module>
         <module>raft-kv</module>

@@ -2,7 +2,7 @@
 # Makes the build guard the commit that is checked out: adds its directory to the releases, and replaces the
 # released-api.jar of each module. docs/design/development.md has the other steps of a release.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 export LC_ALL=C.UTF-8
 
 release=examples/kv-node/src/test/resources/releases/$(git rev-parse --short=8 HEAD)

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 
-/** The table in {@code examples/test-support/faults.md}: what a node shows after a fault. */
+/** The table in {@code examples/testing/support/faults.md}: what a node shows after a fault. */
 public final class FaultTable {
 
     /** The time that the table states. */
@@ -101,7 +101,7 @@ public final class FaultTable {
 
     /** Returns the row of a fault for a node, such as {@code another node}. */
     public static Row row(String fault, String on) {
-        Path page = ProjectFiles.file("examples/test-support/faults.md");
+        Path page = ProjectFiles.file("examples/testing/support/faults.md");
         try (Stream<String> lines = Files.lines(page)) {
             return lines.filter(line -> line.startsWith("| " + fault + " | " + on + " |"))
                     .map(FaultTable::parse)
