@@ -41,10 +41,10 @@ final class RuleFamilies {
         final Layout[] layouts;
         final SortedMap<String, RuleFamily> families;
 
-        /** For each layout, and then the end. */
+        /** Where the numbers of each layout begin in that array. The last element is its length. */
         final int[] offsets;
 
-        /** For each family and each of its members. */
+        /** For each family, the position of each member's number in that array. */
         final List<int[]> indexes = new ArrayList<>();
 
         Grouping(Layout[] layouts, SortedMap<String, RuleFamily> families) {
@@ -137,15 +137,13 @@ final class RuleFamilies {
         return changes;
     }
 
-    /** The first sentence of the cause tells the losses of one rule apart, so that each is logged. */
+    /** The cause tells the losses of one rule apart, so that each is logged. */
     private static FailedFamily failure(List<Loss> losses) {
         Lost lost = losses.get(0).lost();
-        int end = (lost.cause() + " ").indexOf(". ");
-        String kind = end < 0 ? lost.cause() : lost.cause().substring(0, end);
         String leaf = losses.get(0).leaf().text(false);
         String samples = losses.size() == 1
                 ? "The sample of " + leaf + " is lost. "
                 : losses.size() + " samples are lost, such as that of " + leaf + ". ";
-        return new FailedFamily(lost.rule().origin(), new SampleLoss(kind, samples + lost.cause()));
+        return new FailedFamily(lost.rule().origin(), new SampleLoss(lost.cause(), samples + lost.cause()));
     }
 }
