@@ -30,6 +30,7 @@ import { ago, bytes, count, dateTime, duration, sentence } from './text.js';
  * @property {string} [backup_id]
  * @property {string} [location]
  * @property {boolean} [dry_run]
+ * @property {boolean} [waits_for_store]
  * @property {string} [parent_id]
  * @property {number} [part_count]
  * @property {Part[]} [parts]
@@ -37,10 +38,7 @@ import { ago, bytes, count, dateTime, duration, sentence } from './text.js';
  */
 
 /** @type {Record<string, string>} */
-const TONES = {
-    completed: 'good', failed: 'bad', canceled: 'warn', partial: 'warn', 'found damage': 'bad', 'only verified': 'warn', 'not decrypted': 'warn',
-    'waits for the store': 'warn',
-};
+const TONES = { completed: 'good', failed: 'bad', canceled: 'warn' };
 
 /** @type {Record<string, string>} */
 const NAMES = {
@@ -122,15 +120,15 @@ const subject = (job, { backups }) =>
  *
  * @type {(job: Part & Partial<Job>) => Element}
  */
-function outcome({ state, result, progress: now }) {
+function outcome({ state, result, waits_for_store: waitsForStore }) {
     const { status, proven_by: proof, damaged, depth } = /** @type {Record<string, any>} */ (result ?? {});
-    const text = (status === 'partial' && 'partial')
-        || ((status === 'damaged' || damaged?.length > 0) && 'found damage')
-        || (depth === 'stored' && 'not decrypted')
-        || (proof === 'reading' && 'only verified')
-        || (state === 'running' && now?.phase?.startsWith('waits for the store') && 'waits for the store')
-        || state;
-    return h('span', { class: `word ${TONES[text] ?? 'unknown'}` }, text);
+    const [tone, text] = (status === 'partial' && ['warn', 'partial'])
+        || ((status === 'damaged' || damaged?.length > 0) && ['bad', 'found damage'])
+        || (depth === 'stored' && ['warn', 'not decrypted'])
+        || (proof === 'reading' && ['warn', 'only verified'])
+        || (waitsForStore && ['warn', 'waits for the store'])
+        || [TONES[state] ?? 'unknown', state];
+    return h('span', { class: `word ${tone}` }, text);
 }
 
 /**

@@ -90,6 +90,7 @@ class ShortOutageTest {
         try (LogCapture log = LogCapture.at(Level.WARN)) {
             String job = waitingBackup();
             assertThat(node.job(job).object("progress").string("phase")).isEqualTo("waits for the store; table orders");
+            assertThat(node.job(job).optionalBoolean("waits_for_store")).hasValue(true);
             node.clock.advance(Duration.ofMinutes(5));
             outage.end();
             JsonObject ended = advanceUntil(job, Duration.ofSeconds(1), "completed");

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 public enum WaitPhase {
     NONE(""),
 
-    /** Coordinators of other versions and the status page read these words, so they must not change. */
+    /** These words are a format and must not change: job records store them, and coordinators of other versions read them. */
     STORE("waits for the store"),
 
     JOB("waits for another job");

@@ -2,9 +2,11 @@ package dev.outrigger.backup.internal.node.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.job.queue.TaskCodec;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskState;
 import java.util.Optional;
 
 /** Writes a task as JSON, without its payload and the saved state of its handler. Clients see it as a job. */
@@ -41,5 +43,9 @@ public final class JobJson {
                 .field("updated_at", task.updatedAt())
                 .field("finished_at", task.finishedAt().orElse(null))
                 .encodedField("result", result.orElse("null").getBytes(UTF_8));
+        if (task.state() == TaskState.RUNNING
+                && TaskControl.isWaiting(task.progress().phase())) {
+            json.field("waits_for_store", true);
+        }
     }
 }

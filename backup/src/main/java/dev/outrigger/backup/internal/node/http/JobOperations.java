@@ -44,6 +44,7 @@ final class JobOperations {
             .optional("location", JsonSchema.string())
             .optional("table", JsonSchema.string())
             .optional("dry_run", JsonSchema.bool())
+            .optional("waits_for_store", JsonSchema.bool())
             .optional("parent_id", JsonSchema.string())
             .optional("part_count", JsonSchema.integer())
             .optional("parts", JsonSchema.listOf(PART))
