@@ -321,7 +321,9 @@ public final class Backups implements Extension, AutoCloseable {
                         latest::metric,
                         scheduler.report()::metric))
                 .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost, () -> names))
-                .statusLine("backup", new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline))
+                .statusLine(
+                        "backup",
+                        new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline, Optional.empty()))
                 .statusLine("restore", outlook::line)
                 .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())

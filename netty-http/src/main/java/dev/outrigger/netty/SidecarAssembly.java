@@ -58,6 +58,7 @@ import dev.outrigger.ops.admin.ThreadsRoute;
 import dev.outrigger.ops.admin.TransitionsRoute;
 import dev.outrigger.ops.health.HealthMetrics;
 import dev.outrigger.ops.health.HealthRoutes;
+import dev.outrigger.ops.health.NodeStatus;
 import dev.outrigger.ops.health.PreviousRun;
 import dev.outrigger.ops.health.RunRecorder;
 import dev.outrigger.ops.health.StatusRoute;
@@ -73,7 +74,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -309,8 +309,9 @@ final class SidecarAssembly {
         Optional<StatusPage> page = config.statusPageEnabled
                 ? Optional.of(new StatusPage(config.pathPrefix, config.adminPrefix, config.charts, extensionRoutes))
                 : Optional.empty();
-        Map<String, Supplier<String>> lines = config.statusLines.resolve(names);
-        routes.add(RootRoute.of(config.nodeId, config.version, table, page, statusText(health, lines)));
+        NodeStatus.Sources status = statusSources(health);
+        Supplier<Handler> statusText = () -> StatusText.of(status, context.pathPrefix());
+        routes.add(RootRoute.of(config.nodeId, config.version, table, page, statusText));
         page.map(StatusPage::filesRoute).ifPresent(routes::add);
         routes.addAll(health.routes());
         Supplier<MetricsCollector> collector = collector(health, extensionMetrics);
@@ -321,7 +322,7 @@ final class SidecarAssembly {
         if (config.maintenanceGate.isPresent()) {
             routes.addAll(MaintenanceRoutes.of(config.maintenanceGate.get(), health::report, context.audit()));
         }
-        routes.add(statusRoute(health, lines, previousRun));
+        routes.add(statusRoute(status, previousRun));
         if (config.secrets.isPresent()) {
             routes.addAll(SecretRoutes.of(
                     config.secrets.get(), config.adminPrefix, config.isSingleNode(), context::isDraining));
@@ -420,31 +421,22 @@ final class SidecarAssembly {
         return routes;
     }
 
-    private Supplier<Handler> statusText(HealthRoutes health, Map<String, Supplier<String>> lines) {
-        StatusText.Node node = new StatusText.Node(config.nodeId, config.version, config.pathPrefix);
-        return () -> {
-            StatusRoute.loadClasses();
-            return new StatusText(node, health::currentReport, cluster::health, cluster::hasLeaveFailed, lines);
-        };
-    }
-
-    private Route statusRoute(
-            HealthRoutes health, Map<String, Supplier<String>> lines, Optional<PreviousRun> previousRun) {
-        return StatusRoute.of(
-                config.adminPrefix,
-                new StatusRoute.Node(
-                        config.nodeId,
-                        config.version,
-                        config.access.authenticator.isPresent(),
-                        config.isSingleNode(),
-                        previousRun,
-                        names,
-                        lines),
+    private NodeStatus.Sources statusSources(HealthRoutes health) {
+        return new NodeStatus.Sources(
+                config.nodeId,
+                config.version,
+                names,
+                config.statusLines.resolve(names),
                 health::currentReport,
                 cluster::health,
                 cluster.problemTimes(),
-                cluster::hasLeaveFailed,
-                this::areSecretsStale);
+                cluster::hasLeaveFailed);
+    }
+
+    private Route statusRoute(NodeStatus.Sources status, Optional<PreviousRun> previousRun) {
+        StatusRoute.Node node = new StatusRoute.Node(
+                config.access.authenticator.isPresent(), config.isSingleNode(), previousRun, this::areSecretsStale);
+        return StatusRoute.of(config.adminPrefix, status, node);
     }
 
     private boolean areSecretsStale() {

@@ -79,6 +79,8 @@ final class ClusterStatusTest {
 
         cluster.stop("n3");
         awaitStatus("n1", message("degraded", "n3 does not answer; 4 shards may have lost a replica"));
+        assertThat(cluster.status("n1"))
+                .contains("\"member\":\"n3\",\"cause\":\"", "\"short_message\":\"4 shards may have lost a replica\"");
         cluster.setStatus("n3", MemberStatus.UNREACHABLE);
         for (String name : new String[] {"n1", "n2"}) {
             awaitStatus(name, message("degraded", "n3 does not answer; 4 shards have lost a replica"));
@@ -113,6 +115,9 @@ final class ClusterStatusTest {
         cluster.setStatus("n2", MemberStatus.UNREACHABLE);
         awaitStatus("n1", message("degraded", "n2 is unreachable; 1 shard has lost a replica"));
         assertThat(cluster.status("n1")).contains("\"status\":\"unreachable\",\"answers\":true,");
+        cluster.setStatus("n2", MemberStatus.DOWN);
+        awaitStatus("n1", message("degraded", "n2 is down; 1 shard has lost a replica"));
+        assertThat(cluster.status("n1")).containsPattern("\"status\":\"down\",\"answers\":true,[^}]*\"away\":true");
     }
 
     /** Starts n1, and n3 which has the shards 2 to 5. The fault is not there yet. */

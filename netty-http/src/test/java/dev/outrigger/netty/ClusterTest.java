@@ -455,10 +455,10 @@ final class ClusterTest {
                             + "\"uptime_seconds\":0,\"lifecycle\":\"running\","
                             + "\"cluster\":{\"members\":2,\"self\":\"a:1\",\"not_well\":[],\"missing_shards\":{\"count\":0,\"ids\":[]},"
                             + "\"nodes\":[{\"address\":\"a:1\",\"status\":\"up\",\"answers\":true,\"health\":\"healthy\","
-                            + "\"ready\":true,\"restart_safe\":true,\"leading\":0,\"open\":0,\"impaired\":0,\"takes_traffic\":true},"
+                            + "\"ready\":true,\"restart_safe\":true,\"leading\":0,\"open\":0,\"impaired\":0,\"takes_traffic\":true,\"away\":false},"
                             + "{\"address\":\"b:1\",\"status\":\"up\",\"answers\":true,\"health\":\"unknown\","
-                            + "\"ready\":null,\"restart_safe\":null,\"leading\":null,\"open\":null,\"impaired\":null,\"takes_traffic\":null}]},"
-                            + "\"ready\":true,\"may_write\":true,\"renamed\":[],\"problems\":[],"
+                            + "\"ready\":null,\"restart_safe\":null,\"leading\":null,\"open\":null,\"impaired\":null,\"takes_traffic\":null,\"away\":false}]},"
+                            + "\"ready\":true,\"may_write\":true,\"renamed\":[],\"problems\":[],\"short_message\":\"All is well\","
                             + "\"live\":true,\"takes_traffic\":true,\"traffic_reasons\":[]}");
         }
     }

@@ -34,7 +34,7 @@ final class ClusterAssessment {
     /** The greatest number of shards that a member has told; -1 if none has. With 0, no shard tells what a member that is away means for the others. */
     private int totalShards = -1;
 
-    /** Whether the shards of all members are known whose sidecars answer. */
+    /** Whether each member whose sidecar answers has reported its shards. */
     private boolean complete = true;
 
     /** Adds another member, with what is known about it if its sidecar has an address. */
@@ -47,10 +47,10 @@ final class ClusterAssessment {
         rows.add(new MemberRow(address, status, true, Optional.empty()));
         boolean isAway = MemberHealth.isAway(status);
         complete &= isAway;
-        if (isAway) { // else the host says that the member is there, and nobody says more
+        if (isAway) { // Otherwise the member counts as healthy, since nobody can ask it.
             away.add(address);
-            problems.add(
-                    new MemberHealth(address, status, true, OverallStatus.UNKNOWN, status.label(), Optional.empty()));
+            problems.add(new MemberHealth(
+                    address, status, true, OverallStatus.UNKNOWN, status.label(), Optional.empty(), Optional.empty()));
         }
     }
 
@@ -114,7 +114,7 @@ final class ClusterAssessment {
         }
         ShardIds all = ShardIds.below(total.get());
         ShardIds served = available.plus(claimed);
-        return served.minus(all).isEmpty() ? all.minus(served) : ShardIds.NONE; // else the ids are no numbers from 0
+        return served.minus(all).isEmpty() ? all.minus(served) : ShardIds.NONE; // The host may use other ids.
     }
 
     /** Returns the addresses of the members that are away, without this node. */

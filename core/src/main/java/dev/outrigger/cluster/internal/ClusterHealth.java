@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param members the number of members
  * @param self the address of this node
  * @param problems the members that are not well, this one included; those that are away first, by address, then the worst
- * @param missing the shards that no member serves that answers
+ * @param missing the shards that are available on none of the members that answer
  * @param reduced the shards that were open on a member that is away, and are available on another one
  * @param names the names of shards by id, as far as they are known
  * @param rows all members, by address
@@ -46,14 +46,23 @@ public record ClusterHealth(
 
     /** Returns the row of this node. */
     public Optional<MemberRow> ownRow() {
-        return rows.stream().filter(row -> row.address().equals(self)).findFirst();
+        return rowOf(self);
+    }
+
+    public Optional<MemberRow> rowOf(String address) {
+        return rows.stream().filter(row -> row.address().equals(address)).findFirst();
+    }
+
+    /** Returns the problem of a member; empty if it is well. */
+    public Optional<MemberHealth> problemOf(String address) {
+        return problems.stream().filter(each -> each.address().equals(address)).findFirst();
     }
 
     /** Returns the other member that says that it leads a shard; empty if none does, or several do, as during an election. */
     public Optional<String> leaderOf(int shard) {
         List<String> leaders = new ArrayList<>();
         for (MemberRow row : rows) {
-            Optional<MemberDetails> details = row.summary().flatMap(MemberSummary::details);
+            Optional<MemberDetails> details = row.details();
             boolean counts = !row.address().equals(self) && !MemberHealth.isAway(row.status());
             if (counts && details.isPresent() && details.get().led().contains(shard)) {
                 leaders.add(row.address());
@@ -95,17 +104,22 @@ public record ClusterHealth(
 
     /** Tells whether this node is among the members that are not well. */
     public boolean includesSelf() {
-        return problems.stream().anyMatch(member -> member.address().equals(self));
+        return problemOf(self).isPresent();
     }
 
     /** Describes for operators what is wrong, except on this node; empty if nothing is. */
     public String message() {
-        return message(MemberHealth::describe);
+        return describe(MemberHealth::describe, true, true);
+    }
+
+    /** Returns the message without some members. The flags say whether it tells of the {@link #missing} and the {@link #reduced} shards. */
+    public String messageWithout(List<String> addresses, boolean withMissing, boolean withReduced) {
+        return describe(each -> addresses.contains(each.address()) ? "" : each.describe(), withMissing, withReduced);
     }
 
     /** Returns the message with causes and remedies, for a reader who has no list of the problems; empty if nothing is wrong. */
     String explanation() {
-        String message = message(MemberHealth::explain);
+        String message = describe(MemberHealth::explain, true, true);
         String remedy = problems.stream()
                 .filter(member ->
                         !member.address().equals(self) && !member.status().isGone())
@@ -116,22 +130,22 @@ public record ClusterHealth(
         return message.isEmpty() ? "" : Sentences.join(message, remedy);
     }
 
-    private String message(Function<MemberHealth, String> form) {
+    private String describe(Function<MemberHealth, String> form, boolean withMissing, boolean withReduced) {
         List<MemberHealth> others = problems.stream()
                 .filter(member -> !member.address().equals(self))
                 .toList();
         List<MemberHealth> away = others.stream().filter(MemberHealth::isAway).toList();
         List<String> parts = new ArrayList<>();
         away.stream().limit(MAX_DESCRIBED).forEach(member -> parts.add(form.apply(member)));
-        if (!missing.isEmpty()) {
-            parts.add(
-                    count(missing) + (missing.count() == 1 ? " is" : " are") + " available on no member that answers");
+        if (withMissing && !missing.isEmpty()) {
+            String verb = missing.count() == 1 ? " is" : " are";
+            parts.add(ShardIds.describeCount(missing.count()) + verb + " available on no member that answers");
         }
-        if (!reduced.isEmpty()) {
+        if (withReduced && !reduced.isEmpty()) {
             // A sidecar that does not answer may be part of a node that serves its shards.
             boolean certain = away.stream().allMatch(member -> MemberHealth.isAway(member.status()));
             String verb = certain ? reduced.count() == 1 ? " has" : " have" : " may have";
-            parts.add(count(reduced) + verb + " lost a replica");
+            parts.add(ShardIds.describeCount(reduced.count()) + verb + " lost a replica");
         }
         int described = Math.min(away.size(), MAX_DESCRIBED);
         others.stream()
@@ -141,10 +155,7 @@ public record ClusterHealth(
         if (others.size() > MAX_DESCRIBED) {
             parts.add("and " + (others.size() - MAX_DESCRIBED) + " more members are not well");
         }
+        parts.removeIf(String::isEmpty);
         return String.join("; ", parts);
-    }
-
-    private static String count(ShardIds shards) {
-        return shards.count() == 1 ? "1 shard" : shards.count() + " shards";
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What operators want to know about a member, as it says itself. Immutable.
+ * What a member reports about its own readiness and problems. Immutable.
  *
  * @param ready whether it answers {@code /ready} with 200
  * @param takesTraffic whether it answers {@code /health/quick} with 200
@@ -35,16 +35,6 @@ public record MemberDetails(
 
     public MemberDetails {
         problems = List.copyOf(problems);
-    }
-
-    /** Creates the details of a member that does not tell which shards it leads. */
-    public MemberDetails(
-            boolean ready,
-            boolean takesTraffic,
-            int leading,
-            Optional<Boolean> shardsAllowRestart,
-            List<MemberProblem> problems) {
-        this(ready, takesTraffic, leading, shardsAllowRestart, problems, ShardIds.NONE);
     }
 
     void write(JsonWriter json) {

@@ -23,26 +23,10 @@ public record MemberHealth(
         Optional<ShardIds> shards,
         Optional<PeerFault> fault) {
 
-    /** Creates the health of a member without a known fault. */
-    public MemberHealth(
-            String address,
-            MemberStatus status,
-            boolean answers,
-            OverallStatus health,
-            String message,
-            Optional<ShardIds> shards) {
-        this(address, status, answers, health, message, shards, Optional.empty());
-    }
-
     /** Returns the health of a member that is there, and has told it. */
     static MemberHealth of(String address, MemberStatus status, MemberSummary summary) {
-        return new MemberHealth(
-                address,
-                status,
-                true,
-                summary.health(),
-                summary.message(),
-                summary.shards().map(ShardSummary::impaired));
+        Optional<ShardIds> impaired = summary.shards().map(ShardSummary::impaired);
+        return new MemberHealth(address, status, true, summary.health(), summary.message(), impaired, Optional.empty());
     }
 
     /** Tells whether the host says that a member is away, which counts more than an answer of its sidecar. */

@@ -19,7 +19,7 @@ import java.util.Set;
 /**
  * One thing that is wrong on a member, and what to do about it. Immutable.
  *
- * @param reason a short text for programs, such as {@code check:disk}
+ * @param reason a code such as {@code check:disk}. Members of all versions exchange it, so it is a format, which this record decodes
  * @param action what to do; empty if nothing is known
  * @param link a page with more about it; empty if the host gives none
  * @param since when it began; empty if that is not known
@@ -29,7 +29,7 @@ public record MemberProblem(String reason, String message, String action, String
     private static final int MAX_PROBLEMS = 5;
     private static final int MAX_NAME_LENGTH = 300;
 
-    /** As long as the message of a check, which thus arrives whole. Older members accept that, and show 300 characters. */
+    /** The message of a check has the same limit, so it arrives whole. Older members accept that length, and show 300 characters. */
     private static final int MAX_LENGTH = 1_024;
 
     /** Shortens texts that are too long to be sent every two seconds, and leaves out a link that is too long or a script. */
@@ -51,6 +51,23 @@ public record MemberProblem(String reason, String message, String action, String
      * @param exact false if it was first seen at that time, and may be older
      */
     public record Since(Instant time, boolean exact) {}
+
+    public boolean is(BuiltInReason builtIn) {
+        return reason.equals(builtIn.label());
+    }
+
+    public boolean isCheck() {
+        return reason.startsWith("check:");
+    }
+
+    public boolean isGate() {
+        return reason.startsWith("gate:");
+    }
+
+    /** Tells whether the member is in maintenance. The gate has a longer name if the member's host uses the usual one. */
+    public boolean isMaintenance() {
+        return isGate() && reason.matches("gate:(maintenance|outrigger-maintenance(-[0-9]+)?)");
+    }
 
     /** Returns this problem with another beginning. */
     public MemberProblem withSince(Optional<Since> newSince) {

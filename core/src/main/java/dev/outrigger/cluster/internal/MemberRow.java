@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One of all members of a cluster, well or not. Immutable.
+ * A row in the list of a cluster's members. Unlike {@link MemberHealth}, it also exists for a member without a problem. Immutable.
  *
  * @param status what the host says about the member
  * @param answers whether its sidecar answers; true if its address is not known
@@ -40,15 +40,28 @@ public record MemberRow(
         return new MemberRow(address, status, answers, summary, List.copyOf(members));
     }
 
+    /** Tells whether the member does not serve its shards, whatever it says about itself. */
+    public boolean isAway() {
+        return !answers || MemberHealth.isAway(status);
+    }
+
+    public Optional<MemberDetails> details() {
+        return summary.flatMap(MemberSummary::details);
+    }
+
+    /** Returns the problems that the member reports about itself. */
+    public List<MemberProblem> problems() {
+        return details().map(MemberDetails::problems).orElse(List.of());
+    }
+
     /** Returns 2 if the member is ready, 1 if it only takes traffic, and 0 otherwise; empty if it does not say. */
     Optional<Integer> readinessRank() {
-        return summary.flatMap(MemberSummary::details)
-                .map(details -> details.ready() ? READY : details.takesTraffic() ? 1 : 0);
+        return details().map(details -> details.ready() ? READY : details.takesTraffic() ? 1 : 0);
     }
 
     /** Tells whether the member may go down now; empty if it does not say what its shards allow. */
     public Optional<Boolean> isRestartSafe() {
-        return summary.flatMap(MemberSummary::details)
+        return details()
                 .flatMap(MemberDetails::shardsAllowRestart)
                 .map(allowed -> allowed && membersNotReady.isEmpty());
     }

@@ -8,7 +8,7 @@ import java.net.ProtocolException;
  * Why a peer does not answer, or does not tell its health. The texts do not name the peer, so that the status page can show the same fault of
  * several peers once. Immutable.
  *
- * @param cause a clause without a semicolon, which separates the parts of the status message
+ * @param cause a clause that can follow "because"
  * @param action what to do, in whole sentences
  */
 public record PeerFault(String cause, String action) {

@@ -35,7 +35,7 @@ public final class ShardIds {
      *
      * @throws IllegalArgumentException if it is malformed, not in ascending order, or has an id that is too high
      */
-    static ShardIds parse(String text) {
+    public static ShardIds parse(String text) {
         BitSet ids = new BitSet();
         if (text.isEmpty()) {
             return NONE;
@@ -81,6 +81,11 @@ public final class ShardIds {
     /** Returns how many ids there are. */
     public int count() {
         return ids.cardinality();
+    }
+
+    /** Returns "1 shard" or "4 shards". */
+    public static String describeCount(int count) {
+        return count == 1 ? "1 shard" : count + " shards";
     }
 
     /** Tells whether there is no id. */

@@ -33,6 +33,7 @@ final class ClusterHealthJson {
                 .field("open", JsonSchema.integer().nullable())
                 .field("impaired", JsonSchema.integer().nullable())
                 .field("takes_traffic", JsonSchema.bool().nullable())
+                .field("away", JsonSchema.bool())
                 .named("MemberRow");
     }
 
@@ -55,17 +56,13 @@ final class ClusterHealthJson {
 
     /** Writes a member, with null for what it does not tell. */
     private static void write(JsonWriter json, MemberRow row) {
-        Optional<MemberDetails> details = row.summary().flatMap(MemberSummary::details);
+        Optional<MemberDetails> details = row.details();
         Optional<ShardSummary> shards = row.summary().flatMap(MemberSummary::shards);
+        OverallStatus health = row.summary().map(MemberSummary::health).orElse(OverallStatus.UNKNOWN);
         json.field("address", row.address())
                 .field("status", row.status().label())
                 .field("answers", row.answers())
-                .field(
-                        "health",
-                        row.summary()
-                                .map(MemberSummary::health)
-                                .orElse(OverallStatus.UNKNOWN)
-                                .label())
+                .field("health", health.label())
                 .anyField("ready", details.map(MemberDetails::ready).orElse(null))
                 .anyField("restart_safe", row.isRestartSafe().orElse(null))
                 .anyField("leading", details.map(MemberDetails::leading).orElse(null))
@@ -75,7 +72,8 @@ final class ClusterHealthJson {
                         shards.map(known -> known.impaired().count()).orElse(null))
                 .anyField(
                         "takes_traffic",
-                        details.map(MemberDetails::takesTraffic).orElse(null));
+                        details.map(MemberDetails::takesTraffic).orElse(null))
+                .field("away", row.isAway());
     }
 
     /** Writes how many shards there are, and the first ids. */

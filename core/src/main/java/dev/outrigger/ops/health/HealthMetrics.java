@@ -54,7 +54,7 @@ public final class HealthMetrics {
                 verdict("_ready", "1 if /ready answers 200, otherwise 0.", report.isReady()),
                 verdict("_live", "1 if /livez answers 200, otherwise 0.", report.isLive()),
                 verdict("_takes_traffic", "1 if /health/quick answers 200, otherwise 0.", report.takesTraffic()),
-                lifecycle(StatusRoute.lifecycle(report.lifecycle(), leaveHasFailed.getAsBoolean())),
+                lifecycle(NodeStatus.lifecycle(report.lifecycle(), leaveHasFailed.getAsBoolean())),
                 gates(report.gates()),
                 status(report.checks()),
                 durations(report.checks()),
@@ -83,7 +83,7 @@ public final class HealthMetrics {
     /** A state of the life cycle. The first scrape encodes the labels for all others. */
     private record State(String name, Labels labels) {
 
-        static final List<State> ALL = StatusRoute.lifecycles().stream()
+        static final List<State> ALL = NodeStatus.lifecycles().stream()
                 .map(name -> new State(name, Labels.of("state", name)))
                 .toList();
     }

@@ -1,78 +1,56 @@
 package dev.outrigger.ops.health;
 
-import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.shard.ShardCounts;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
- * The health of a node as one word, with a sentence for operators.
+ * The health of this node alone, as one word with a sentence for operators. Other members get it, so it must not depend on their health.
  *
- * @param status the first that applies
+ * @param failingChecks the checks that the message lists as not well; empty if it is about something else
  */
-record OverallHealth(OverallStatus status, String message) {
+record OverallHealth(OverallStatus status, String message, List<String> failingChecks) {
 
-    private static final String NOT_WELL = "Not well: ";
+    OverallHealth(OverallStatus status, String message) {
+        this(status, message, List.of());
+    }
 
     static OverallHealth of(HealthReport report) {
-        return error(report).or(() -> verdict(report)).orElseGet(() -> unknownOrHealthy(report));
-    }
-
-    /** Returns the health of the node together with that of its cluster. The message names what is wrong here first. */
-    OverallHealth with(ClusterHealth cluster) {
-        String others = cluster.message();
-        if (others.isEmpty()) {
-            return this;
-        }
-        OverallStatus worst = status.compareTo(cluster.health()) < 0 ? status : cluster.health();
-        // A node that only misses the replicas of another member has no problem of its own.
-        boolean fine = status == OverallStatus.HEALTHY || (status == OverallStatus.DEGRADED && !cluster.includesSelf());
-        return new OverallHealth(worst, fine ? others : message + "; " + others);
-    }
-
-    /** Removes checks from a part of a message that lists the failing ones. The result is empty if none is left. */
-    static String withoutChecks(String part, Set<String> names) {
-        if (!part.startsWith(NOT_WELL)) {
-            return part;
-        }
-        List<String> others = Stream.of(part.substring(NOT_WELL.length()).split(", "))
-                .filter(name -> !names.contains(name))
-                .toList();
-        return others.isEmpty() ? "" : NOT_WELL + String.join(", ", others);
-    }
-
-    private static Optional<OverallHealth> error(HealthReport report) {
         if (report.shards().fault().isPresent()) {
-            return Optional.of(new OverallHealth(OverallStatus.ERROR, "The shard states cannot be read"));
+            return new OverallHealth(OverallStatus.ERROR, "The shard states cannot be read");
         }
         if (report.started() && report.shards().isEmpty() && !report.shards().ruleHolds()) {
-            return Optional.of(new OverallHealth(OverallStatus.ERROR, "No shard is open here"));
+            return new OverallHealth(OverallStatus.ERROR, "No shard is open here");
         }
         ShardCounts counts = report.shards().counts().orElse(ShardCounts.NONE);
-        return counts.active() > 0 && counts.unavailable() == counts.active()
-                ? Optional.of(new OverallHealth(OverallStatus.ERROR, "No shard is available here"))
-                : Optional.empty();
-    }
-
-    private static Optional<OverallHealth> verdict(HealthReport report) {
+        if (counts.active() > 0 && counts.unavailable() == counts.active()) {
+            return new OverallHealth(OverallStatus.ERROR, "No shard is available here");
+        }
         return switch (report.status()) {
-            case UNHEALTHY -> Optional.of(new OverallHealth(OverallStatus.UNHEALTHY, failureMessage(report)));
-            case DEGRADED -> Optional.of(new OverallHealth(OverallStatus.DEGRADED, failureMessage(report)));
-            case HEALTHY -> Optional.empty();
+            case UNHEALTHY -> failure(OverallStatus.UNHEALTHY, report);
+            case DEGRADED -> failure(OverallStatus.DEGRADED, report);
+            case HEALTHY -> unknownOrHealthy(report);
         };
     }
 
-    private static String failureMessage(HealthReport report) {
-        List<String> checks =
-                checkNames(report, check -> check.status().isFailing() || check.status() == CheckStatus.DEGRADED);
-        return checks.isEmpty() ? "Not every shard is well" : NOT_WELL + String.join(", ", checks);
+    /** Returns the message without one of the failing checks; empty if that is the only one. */
+    String messageWithout(String check) {
+        List<String> others =
+                failingChecks.stream().filter(name -> !name.equals(check)).toList();
+        return failingChecks.isEmpty() ? message : notWell(others);
+    }
+
+    private static OverallHealth failure(OverallStatus status, HealthReport report) {
+        List<String> checks = checkNames(report, CheckReport::degrades);
+        return new OverallHealth(status, checks.isEmpty() ? "Not every shard is well" : notWell(checks), checks);
+    }
+
+    private static String notWell(List<String> checks) {
+        return checks.isEmpty() ? "" : "Not well: " + String.join(", ", checks);
     }
 
     private static OverallHealth unknownOrHealthy(HealthReport report) {

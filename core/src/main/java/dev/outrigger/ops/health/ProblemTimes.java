@@ -72,7 +72,7 @@ public final class ProblemTimes {
         lastReport = report;
     }
 
-    /** A check that fails has another problem than when it was degraded, and so have shards that keep the node from being ready. */
+    /** The key includes the severity, so that the time starts again when a degraded check fails, or when shards make the node unready. */
     private static String key(HealthReport report, String reason) {
         CheckStatus status = statusOf(report, reason);
         boolean severe =
@@ -126,7 +126,7 @@ public final class ProblemTimes {
         observedAt = now;
     }
 
-    /** Returns the members that are not away, and have told their health. One that was not asked yet counts as answering, and has not. */
+    /** Returns the members that are not away, and have told their health. It is not enough that a member counts as answering, since it may not have been asked yet. */
     private static Set<String> presentIn(ClusterHealth cluster) {
         Set<String> there = new HashSet<>();
         for (MemberRow row : cluster.rows()) {
@@ -148,9 +148,8 @@ public final class ProblemTimes {
         if (problem.since().isPresent()) {
             return problem;
         }
-        boolean isStalled = problem.reason().equals(BuiltInReason.MONITOR_STALLED.label());
         return problem.withSince(Optional.ofNullable(
-                isStalled
+                problem.is(BuiltInReason.MONITOR_STALLED)
                         ? new Since(clock.instant().minusNanos(monitor.nanosSinceHeartbeat()), true)
                         : observed.get(entry.key())));
     }

@@ -5,16 +5,15 @@ import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.MemberRow;
-import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.cluster.internal.PeerFault;
+import dev.outrigger.cluster.internal.ShardIds;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthReport;
-import dev.outrigger.json.JsonSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Lists what is wrong on this node and in its cluster, each with what to do. Causes come before their consequences: shards that are not well are
@@ -24,17 +23,16 @@ final class StatusProblems {
 
     static final String LEAVE_FAILED = "the node could not leave its cluster";
 
-    private static final String SHARDS = BuiltInReason.SHARDS.label();
-
-    /** The reason of another member, whose gate may have given way to one of its host. */
-    private static final Pattern MAINTENANCE = Pattern.compile("gate:(maintenance|outrigger-maintenance(-[0-9]+)?)");
-
     private final List<Entry> entries = new ArrayList<>();
 
     private StatusProblems() {}
 
-    /** A problem, and the member that has it; empty if it is one of the whole cluster. */
-    record Entry(Optional<String> member, MemberProblem problem) {
+    /**
+     * A problem of one member, or of the whole cluster if the member is empty.
+     *
+     * @param fault why the member does not answer, if that is the problem and its cause is known
+     */
+    record Entry(Optional<String> member, MemberProblem problem, Optional<PeerFault> fault) {
 
         /** Returns what stays the same while the problem lasts. A stopped member can be unreachable first, and silent later. */
         String key() {
@@ -43,25 +41,18 @@ final class StatusProblems {
 
         /** Tells whether the problem is that the member is away. */
         boolean isAbsence() {
-            return List.of(
-                            BuiltInReason.NO_ANSWER.label(),
-                            BuiltInReason.UNREACHABLE.label(),
-                            BuiltInReason.DOWN.label())
-                    .contains(problem.reason());
+            return Stream.of(BuiltInReason.NO_ANSWER, BuiltInReason.UNREACHABLE, BuiltInReason.DOWN)
+                    .anyMatch(problem::is);
         }
     }
 
     /**
      * Returns all problems.
      *
+     * @param reported the problems of this node that follow from the report
      * @param nodeId the name of this node if it is in no cluster
      * @param leaveHasFailed whether this node drains because it was told to leave its cluster, and could not
      */
-    static List<Entry> of(HealthReport report, String nodeId, Optional<ClusterHealth> cluster, boolean leaveHasFailed) {
-        return of(MemberProblem.in(report), report, nodeId, cluster, leaveHasFailed);
-    }
-
-    /** Returns all problems, for a caller that has already extracted the report's own problems. */
     static List<Entry> of(
             List<MemberProblem> reported,
             HealthReport report,
@@ -71,7 +62,7 @@ final class StatusProblems {
         StatusProblems problems = new StatusProblems();
         String self = cluster.map(ClusterHealth::self).orElse(nodeId);
         List<MemberProblem> own = reported.stream()
-                .map(problem -> leaveHasFailed && problem.reason().equals(BuiltInReason.DRAINING.label())
+                .map(problem -> leaveHasFailed && problem.is(BuiltInReason.DRAINING)
                         ? MemberProblem.of(BuiltInReason.LEAVE_FAILED, LEAVE_FAILED)
                         : problem)
                 .toList();
@@ -80,16 +71,14 @@ final class StatusProblems {
         boolean consequence =
                 cluster.filter(known -> isConsequence(report, known)).isPresent();
         own.stream()
-                .filter(problem ->
-                        mayBeConsequence(problem) && !(problem.reason().equals(SHARDS) && consequence))
+                .filter(problem -> mayBeConsequence(problem) && !(problem.is(BuiltInReason.SHARDS) && consequence))
                 .forEach(problem -> problems.add(self, problem));
         return problems.entries;
     }
 
     /** Tells whether other members can be the cause: a node does not start, and has no shards, without a majority. */
     private static boolean mayBeConsequence(MemberProblem problem) {
-        String reason = problem.reason();
-        return reason.equals(SHARDS) || reason.equals(BuiltInReason.STARTING.label()) || reason.startsWith("gate:");
+        return problem.is(BuiltInReason.SHARDS) || problem.is(BuiltInReason.STARTING) || problem.isGate();
     }
 
     /** Tells whether the shards of this node are only not well because other members are away: they miss a replica, or a majority. */
@@ -106,7 +95,7 @@ final class StatusProblems {
     }
 
     private void add(String member, MemberProblem problem) {
-        entries.add(new Entry(Optional.of(member), problem));
+        entries.add(new Entry(Optional.of(member), problem, Optional.empty()));
     }
 
     private void addOthers(ClusterHealth cluster) {
@@ -115,10 +104,11 @@ final class StatusProblems {
                 addOther(member, cluster);
             }
         }
-        if (!cluster.missing().isEmpty() && !isAnyAway(cluster)) { // else they come back with the members
-            int count = cluster.missing().count();
-            String message = "No member serves " + count + (count == 1 ? " shard" : " shards");
-            entries.add(new Entry(Optional.empty(), MemberProblem.of(BuiltInReason.MISSING_SHARDS, message)));
+        // While a member is away, missing shards are no problem of their own: they come back with the member.
+        if (!cluster.missing().isEmpty() && !isAnyAway(cluster)) {
+            String shards = ShardIds.describeCount(cluster.missing().count());
+            MemberProblem missing = MemberProblem.of(BuiltInReason.MISSING_SHARDS, "No member serves " + shards);
+            entries.add(new Entry(Optional.empty(), missing, Optional.empty()));
         }
         cluster.rows().stream()
                 .filter(row -> !row.address().equals(cluster.self()))
@@ -127,17 +117,16 @@ final class StatusProblems {
 
     /** A member in maintenance is usually healthy, so nothing else tells why it is not ready. */
     private void addMaintenance(MemberRow row) {
-        row.summary().flatMap(MemberSummary::details).stream()
-                .flatMap(details -> details.problems().stream())
-                .filter(problem -> MAINTENANCE.matcher(problem.reason()).matches())
-                .map(problem -> new Entry(Optional.of(row.address()), problem))
+        row.problems().stream()
+                .filter(MemberProblem::isMaintenance)
+                .map(problem -> new Entry(Optional.of(row.address()), problem, Optional.empty()))
                 .filter(entry -> !entries.contains(entry))
                 .forEach(entries::add);
     }
 
     /**
-     * Tells whether a member is only unreachable because there is no majority, and so nobody who says that it is there: it serves no shard, and
-     * others do not answer. These have to be started; the network may be fine.
+     * Tells whether a member counts as unreachable only because the cluster has no majority to confirm that it is there. It then answers but
+     * serves no shard, while others do not answer. The remedy is to start those others, not to examine the network.
      */
     private static boolean lacksMajority(MemberHealth member, ClusterHealth cluster) {
         return member.status() == MemberStatus.UNREACHABLE
@@ -155,38 +144,23 @@ final class StatusProblems {
         }
         if (!member.answers()) {
             String action = member.fault().map(PeerFault::action).orElse(BuiltInReason.NO_ANSWER.action());
-            add(member.address(), new MemberProblem(BuiltInReason.NO_ANSWER.label(), member.silence(), action, ""));
+            MemberProblem silence = new MemberProblem(BuiltInReason.NO_ANSWER.label(), member.silence(), action, "");
+            entries.add(new Entry(Optional.of(member.address()), silence, member.fault()));
             return;
         }
-        List<MemberProblem> told = problemsToldBy(member, cluster);
+        List<MemberProblem> told =
+                cluster.rowOf(member.address()).map(MemberRow::problems).orElse(List.of());
         if (member.isAway()) {
-            told.stream() // the cluster may not reach it only because it starts, or has what its checks tell
-                    .filter(problem -> problem.reason().equals(BuiltInReason.STARTING.label())
-                            || problem.reason().startsWith("check:"))
+            told.stream() // Its start or a failing check may be the reason why the cluster cannot reach it.
+                    .filter(problem -> problem.is(BuiltInReason.STARTING) || problem.isCheck())
                     .forEach(problem -> add(member.address(), problem));
             add(member.address(), MemberProblem.of(BuiltInReason.UNREACHABLE, state));
             return;
         }
-        if (told.isEmpty()) { // it has an older version, or does not tell its health
+        if (told.isEmpty()) { // The member runs an older version, or does not tell its health.
             String action = member.fault().map(PeerFault::action).orElse("");
             add(member.address(), new MemberProblem("health", member.message(), action, ""));
         }
         told.forEach(problem -> add(member.address(), problem));
-    }
-
-    private static List<MemberProblem> problemsToldBy(MemberHealth member, ClusterHealth cluster) {
-        return cluster.rows().stream()
-                .filter(row -> row.address().equals(member.address()))
-                .flatMap(row -> row.summary().stream())
-                .flatMap(summary -> summary.details().stream())
-                .flatMap(details -> details.problems().stream())
-                .toList();
-    }
-
-    /** The schema of one problem. */
-    static JsonSchema schema() {
-        return MemberProblem.schema()
-                .field("member", JsonSchema.string().nullable())
-                .named("StatusProblem");
     }
 }

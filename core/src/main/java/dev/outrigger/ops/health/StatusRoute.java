@@ -1,10 +1,8 @@
 package dev.outrigger.ops.health;
 
-import dev.outrigger.cluster.internal.ClusterHealth;
+import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.OverallStatus;
-import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.internal.Explanation;
-import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.http.Handler;
@@ -20,162 +18,92 @@ import dev.outrigger.json.JsonWriter;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.version.OutriggerVersion;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-/** Serves {@code GET /api/v1/status}: a summary of the node and its cluster for consoles. Always 200. Runs on the event loop. */
+/** Serves {@code GET /api/v1/status}: the {@link NodeStatus} as JSON. It answers 200 whatever the health is. Runs on the event loop. */
 public final class StatusRoute implements Handler {
 
-    private static final String LEAVE_FAILED = "leave_failed";
-
     private final String outriggerVersion = OutriggerVersion.get();
+    private final NodeStatus.Sources sources;
     private final Node node;
-    private final Supplier<HealthReport> latest;
-    private final Supplier<Optional<ClusterHealth>> cluster;
-    private final ProblemTimes times;
-    private final BooleanSupplier leaveHasFailed;
-    private final BooleanSupplier secretsAreStale;
 
-    private StatusRoute(
-            Node node,
-            Supplier<HealthReport> latest,
-            Supplier<Optional<ClusterHealth>> cluster,
-            ProblemTimes times,
-            BooleanSupplier leaveHasFailed,
-            BooleanSupplier secretsAreStale) {
+    private StatusRoute(NodeStatus.Sources sources, Node node) {
+        this.sources = sources;
         this.node = node;
-        this.latest = latest;
-        this.cluster = cluster;
-        this.times = times;
-        this.leaveHasFailed = leaveHasFailed;
-        this.secretsAreStale = secretsAreStale;
-    }
-
-    private static JsonSchema lifecycleSchema() {
-        return JsonSchema.enumOf(lifecycles().toArray(new String[0]));
-    }
-
-    /** Returns all values of the life cycle that clients see. */
-    static List<String> lifecycles() {
-        return Stream.concat(Stream.of(Lifecycle.values()).map(Lifecycle::label), Stream.of(LEAVE_FAILED))
-                .toList();
     }
 
     /**
-     * The properties of the node that do not change while it runs.
+     * The properties of the node that only this route shows.
      *
-     * @param version the version of the host's product
      * @param authEnabled whether callers must authenticate
      * @param swarmMode whether the node runs without a cluster
      * @param previousRun how the last process ran, shown to authorised readers only; empty if that is not known
-     * @param names what of the library has given way to the host
-     * @param lines those of {@link StatusText}, which may have a headline
+     * @param secretsAreStale whether the secrets are outdated because the keystore cannot be read; must not block
      */
     public record Node(
-            String nodeId,
-            String version,
             boolean authEnabled,
             boolean swarmMode,
             Optional<PreviousRun> previousRun,
-            LibraryNames names,
-            Map<String, Supplier<String>> lines) {}
+            BooleanSupplier secretsAreStale) {}
 
-    /**
-     * Returns the route. Each request calls the suppliers, which must not block.
-     *
-     * @param prefix the path prefix of the admin API, such as {@code /api/v1}
-     * @param cluster the health of the cluster; empty without one, and before it is known
-     * @param leaveHasFailed whether this node failed to leave its cluster
-     * @param secretsAreStale whether the secrets are outdated because the keystore cannot be read
-     */
-    public static Route of(
-            String prefix,
-            Node node,
-            Supplier<HealthReport> latest,
-            Supplier<Optional<ClusterHealth>> cluster,
-            ProblemTimes times,
-            BooleanSupplier leaveHasFailed,
-            BooleanSupplier secretsAreStale) {
+    /** Returns the route below the path prefix of the admin API, such as {@code /api/v1}. */
+    public static Route of(String prefix, NodeStatus.Sources sources, Node node) {
         return Route.get(prefix + "/status")
                 .lane(Lane.LOOP)
                 .summary("The status of the node and its cluster")
                 .describedBy(StatusRoute::operation)
                 .handledBy(new LazyHandler(() -> {
-                    loadClasses();
-                    return new StatusRoute(node, latest, cluster, times, leaveHasFailed, secretsAreStale);
+                    NodeStatus.loadClasses();
+                    return new StatusRoute(sources, node);
                 }));
-    }
-
-    /** Loads what this route and {@link StatusText} use on the event loop. */
-    public static void loadClasses() {
-        FailureWarmUp.initialize(List.of(
-                ClusterHealth.class,
-                ClusterHealthJson.class,
-                Headline.class,
-                LibraryNames.class,
-                OverallHealth.class,
-                OverallStatus.class,
-                StatusProblems.class));
     }
 
     @Override
     public Response handle(Request request) {
         request.notes().periodic(); // The status page asks every two seconds.
-        HealthReport report = latest.get();
-        Optional<ClusterHealth> clusterHealth = cluster.get();
-        OverallHealth own = OverallHealth.of(report);
-        OverallHealth health = clusterHealth.map(own::with).orElse(own);
-        Optional<Headline> headline = Headline.of(node.lines());
-        String rest = health.status() == OverallStatus.HEALTHY ? "" : health.message();
-        return Response.json(200, JsonWriter.object(json -> {
-            json.field("health", health.status().label())
-                    .field(
-                            "message",
-                            headline.map(first -> first.text() + first.rest(rest, report))
-                                    .orElse(health.message()))
-                    .field("auth_enabled", node.authEnabled())
-                    .field("swarm_mode", node.swarmMode())
-                    .object("secret_store", store -> store.field("stale", secretsAreStale.getAsBoolean()))
-                    .field("node_id", node.nodeId())
-                    .field("version", node.version())
-                    .field("outrigger_version", outriggerVersion)
-                    .field("uptime_seconds", report.uptime().toSeconds())
-                    .field("lifecycle", lifecycle(report.lifecycle(), leaveHasFailed.getAsBoolean()))
-                    .optionalObject("cluster", clusterHealth, ClusterHealthJson::write)
-                    .field("ready", report.isReady())
-                    .field("may_write", mayWrite(request));
-            node.names().write(json);
-            report.gates().stream()
-                    .filter(GateReport::isMaintenance)
-                    .forEach(gate -> json.field("maintenance", !gate.open()));
-            headline.ifPresent(first -> json.field("headline", first.text()));
-            if (request.canSeeDetails()) {
-                json.objects(
-                        "problems",
-                        StatusProblems.of(
-                                times.own(report), report, node.nodeId(), clusterHealth, leaveHasFailed.getAsBoolean()),
-                        (fields, entry) -> {
-                            times.dated(entry).write(fields);
-                            fields.field("member", entry.member().orElse(null));
-                        });
-            }
-            if (request.canSeeDetails() && node.previousRun().isPresent()) {
-                json.object("previous_run", node.previousRun().get()::write);
-            }
-            writeOtherProbes(json, report, request);
-        }));
+        return Response.json(200, JsonWriter.object(json -> write(json, new NodeStatus(sources), request)));
     }
 
-    private static void writeOtherProbes(JsonWriter json, HealthReport report, Request request) {
-        json.field("live", report.isLive())
+    private void write(JsonWriter json, NodeStatus status, Request request) {
+        HealthReport report = status.report;
+        List<StatusProblems.Entry> problems = request.canSeeDetails() ? status.problems() : List.of();
+        boolean secretsAreStale = node.secretsAreStale().getAsBoolean();
+        json.field("health", status.health().label())
+                .field("message", status.message())
+                .field("auth_enabled", node.authEnabled())
+                .field("swarm_mode", node.swarmMode())
+                .object("secret_store", store -> store.field("stale", secretsAreStale))
+                .field("node_id", sources.nodeId())
+                .field("version", sources.version())
+                .field("outrigger_version", outriggerVersion)
+                .field("uptime_seconds", report.uptime().toSeconds())
+                .field("lifecycle", status.lifecycle())
+                .optionalObject("cluster", status.cluster, ClusterHealthJson::write)
+                .field("ready", report.isReady())
+                .field("may_write", mayWrite(request));
+        sources.names().write(json);
+        report.gates().stream()
+                .filter(GateReport::isMaintenance)
+                .forEach(gate -> json.field("maintenance", !gate.open()));
+        status.headline.ifPresent(first -> json.field("headline", first.text()));
+        if (request.canSeeDetails()) {
+            json.objects("problems", problems, this::writeProblem);
+            node.previousRun().ifPresent(run -> json.object("previous_run", run::write));
+        }
+        json.field("short_message", status.shortMessage(problems))
+                .field("live", report.isLive())
                 .field("takes_traffic", report.takesTraffic())
                 .strings("traffic_reasons", report.trafficReasons());
         if (!report.takesTraffic() && request.canSeeDetails()) {
             json.field("traffic_message", Explanation.refusesTraffic(report));
         }
+    }
+
+    private void writeProblem(JsonWriter json, StatusProblems.Entry entry) {
+        sources.times().dated(entry).write(json);
+        json.field("member", entry.member().orElse(null));
+        entry.fault().ifPresent(fault -> json.field("cause", fault.cause()));
     }
 
     private boolean mayWrite(Request request) {
@@ -184,11 +112,12 @@ public final class StatusRoute implements Handler {
                 .orElse(!node.authEnabled());
     }
 
-    static String lifecycle(Lifecycle lifecycle, boolean leaveHasFailed) {
-        return lifecycle == Lifecycle.DRAINING && leaveHasFailed ? LEAVE_FAILED : lifecycle.label();
-    }
-
     private static Operation operation() {
+        String[] lifecycles = NodeStatus.lifecycles().toArray(new String[0]);
+        JsonSchema problem = MemberProblem.schema()
+                .field("member", JsonSchema.string().nullable())
+                .optional("cause", JsonSchema.string())
+                .named("StatusProblem");
         return Operation.of("status")
                 .responses(
                         200,
@@ -204,15 +133,16 @@ public final class StatusRoute implements Handler {
                                 .field("version", JsonSchema.string())
                                 .field("outrigger_version", JsonSchema.string())
                                 .field("uptime_seconds", JsonSchema.integer())
-                                .field("lifecycle", lifecycleSchema())
+                                .field("lifecycle", JsonSchema.enumOf(lifecycles))
                                 .field("cluster", ClusterHealthJson.schema().nullable())
                                 .field("ready", JsonSchema.bool())
                                 .field("may_write", JsonSchema.bool())
                                 .field(LibraryNames.FIELD, LibraryNames.schema())
                                 .optional("maintenance", JsonSchema.bool())
                                 .optional("headline", JsonSchema.string())
-                                .optional("problems", JsonSchema.listOf(StatusProblems.schema()))
+                                .optional("problems", JsonSchema.listOf(problem))
                                 .optional("previous_run", PreviousRun.schema())
+                                .field("short_message", JsonSchema.string())
                                 .field("live", JsonSchema.bool())
                                 .field("takes_traffic", JsonSchema.bool())
                                 .field("traffic_reasons", JsonSchema.listOf(JsonSchema.string()))

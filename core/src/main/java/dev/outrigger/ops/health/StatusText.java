@@ -7,8 +7,8 @@ import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberDetails;
 import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberRow;
-import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
+import dev.outrigger.cluster.internal.ShardIds;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.Explanation;
@@ -23,13 +23,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code GET /?verbose}: the node and its cluster in some lines of text, the verdict first. For {@code curl}. Runs on the event loop.
+ * Serves {@code GET /?verbose}: the {@link NodeStatus} as text for a terminal, with the verdict first. Runs on the event loop.
  *
  * <pre>
  *   DEGRADED  n3 does not answer; 4 shards have lost a replica
@@ -49,103 +47,65 @@ import java.util.function.Supplier;
  */
 public final class StatusText implements Handler {
 
-    /** Only the name: this class is first used by a request, and a static initialiser that meets a full heap fails for good. */
+    /** The logger is looked up when it is needed, because a static initialiser that meets a full heap fails for good. */
     private static final String LOGGER = "outrigger.health";
 
     private static final int MAX_MEMBERS = 20;
     private static final int MAX_STEPS = 3;
 
-    private final Node node;
-    private final Supplier<HealthReport> latest;
-    private final Supplier<Optional<ClusterHealth>> cluster;
-    private final BooleanSupplier leaveHasFailed;
-    private final Map<String, Supplier<String>> lines;
+    private final NodeStatus.Sources sources;
+    private final String pathPrefix;
 
-    /**
-     * @param cluster the health of the cluster; empty without one, and before it is known
-     * @param leaveHasFailed whether this node failed to leave its cluster
-     * @param lines what the host, extensions and the sidecar add, by the word before it
-     */
-    public StatusText(
-            Node node,
-            Supplier<HealthReport> latest,
-            Supplier<Optional<ClusterHealth>> cluster,
-            BooleanSupplier leaveHasFailed,
-            Map<String, Supplier<String>> lines) {
-        this.node = node;
-        this.latest = latest;
-        this.cluster = cluster;
-        this.leaveHasFailed = leaveHasFailed;
-        this.lines = lines;
+    private StatusText(NodeStatus.Sources sources, String pathPrefix) {
+        this.sources = sources;
+        this.pathPrefix = pathPrefix;
     }
 
-    /**
-     * The properties of the node that do not change while it runs.
-     *
-     * @param version the version of the host's product
-     * @param pathPrefix the prefix of all paths
-     */
-    public record Node(String nodeId, String version, String pathPrefix) {}
+    /** Returns the handler. This loads classes, so the event loop must not call it. */
+    public static StatusText of(NodeStatus.Sources sources, String pathPrefix) {
+        NodeStatus.loadClasses();
+        return new StatusText(sources, pathPrefix);
+    }
 
     @Override
     public Response handle(Request request) {
-        HealthReport report = latest.get();
+        NodeStatus status = new NodeStatus(sources);
         Table table = new Table();
         switch (DetailLevel.of(request)) {
-            case SUMMARY -> addSummary(table, report);
-            case FULL -> addAll(table, report, cluster.get());
+            case SUMMARY -> addSummary(table, status);
+            case FULL -> addAll(table, status);
         }
         return Response.text(200, table.toString());
     }
 
-    /** Adds the names and verdicts that everybody may see. */
-    private void addSummary(Table table, HealthReport report) {
-        table.add(
-                verdict(
-                        report,
-                        OverallHealth.of(report).status(),
-                        Headline.of(lines).isPresent()),
-                "details need read permission");
+    /** Adds the names and verdicts that everybody may see. Like a probe, they tell nothing about other members. */
+    private void addSummary(Table table, NodeStatus status) {
+        HealthReport report = status.report;
+        table.add(verdict(status, status.ownHealth.status()), "details need read permission");
         table.addBlank();
         addNode(table, report, DetailLevel.SUMMARY);
         table.addAll("checks", checks(report, DetailLevel.SUMMARY));
-        table.add("see", node.pathPrefix() + "/ready?verbose");
+        table.add("see", pathPrefix + "/ready?verbose");
     }
 
-    private void addAll(Table table, HealthReport report, Optional<ClusterHealth> clusterHealth) {
-        OverallHealth own = OverallHealth.of(report);
-        OverallHealth health = clusterHealth.map(own::with).orElse(own);
-        addFirstLine(table, report, health);
-        table.addAll(
-                "do",
-                nextSteps(StatusProblems.of(report, node.nodeId(), clusterHealth, leaveHasFailed.getAsBoolean())));
+    private void addAll(Table table, NodeStatus status) {
+        HealthReport report = status.report;
+        table.add(verdict(status, status.health()), status.firstLine());
+        table.addAll("do", nextSteps(status.problems()));
         table.addBlank();
         addNode(table, report, DetailLevel.FULL);
-        clusterHealth.ifPresent(known -> table.addAll("members", members(known)));
+        status.cluster.ifPresent(known -> table.addAll("members", members(known)));
         table.addAll("checks", checks(report, DetailLevel.FULL));
         if (report.shards().counts().map(ShardCounts::total).orElse(1) > 0) {
             table.add("shards", shards(report));
         }
-        lines.forEach((name, line) -> {
+        sources.lines().forEach((name, line) -> {
             String text = lineOf(name, line);
             if (!text.isEmpty()) {
                 table.add(name, text);
             }
         });
-        table.add(
-                "see",
-                node.pathPrefix() + "/ready?verbose for the checks, and " + node.pathPrefix() + "/ for all routes");
-    }
-
-    private void addFirstLine(Table table, HealthReport report, OverallHealth health) {
-        boolean healthy = health.status() == OverallStatus.HEALTHY;
-        String message = healthy && !report.isReady() ? firstReason(report) : health.message();
-        String rest = healthy && report.isReady() ? "" : message;
-        Optional<Headline> headline = Headline.of(lines);
-        table.add(
-                verdict(report, health.status(), headline.isPresent()),
-                headline.map(first -> first.text() + " (see '" + first.line() + "' below)" + first.rest(rest, report))
-                        .orElse(message));
+        table.add("see", pathPrefix + "/ready?verbose for the checks, and " + pathPrefix + "/ for all routes");
     }
 
     /** Returns the line of an extension, whose error must not hide the others. */
@@ -173,21 +133,13 @@ public final class StatusText implements Handler {
                 .toList();
     }
 
-    private static String verdict(HealthReport report, OverallStatus status, boolean hasHeadline) {
-        if (status == OverallStatus.HEALTHY && !report.isReady()) {
+    private static String verdict(NodeStatus status, OverallStatus health) {
+        if (health == OverallStatus.HEALTHY && !status.report.isReady()) {
             return "NOT READY";
         }
-        return status == OverallStatus.HEALTHY && hasHeadline
+        return health == OverallStatus.HEALTHY && status.headline.isPresent()
                 ? "ATTENTION"
-                : status.label().toUpperCase(Locale.ROOT);
-    }
-
-    private String firstReason(HealthReport report) {
-        if (leaveHasFailed.getAsBoolean()) {
-            return StatusProblems.LEAVE_FAILED;
-        }
-        String reason = report.reasons().get(0);
-        return reason + ": " + Explanation.of(report, reason).message();
+                : health.label().toUpperCase(Locale.ROOT);
     }
 
     private void addNode(Table table, HealthReport report, DetailLevel detailLevel) {
@@ -196,14 +148,14 @@ public final class StatusText implements Handler {
                 .orElse("");
         table.add(
                 "node",
-                node.nodeId() + ", version " + node.version() + ", up for " + brief(report.uptime()) + ", "
+                sources.nodeId() + ", version " + sources.version() + ", up for " + brief(report.uptime()) + ", "
                         + readiness(report.isReady(), report.takesTraffic()) + maintenance);
         if (!report.takesTraffic()) {
             String why = switch (detailLevel) {
                 case SUMMARY -> String.join(", ", report.trafficReasons());
                 case FULL -> Explanation.refusesTraffic(report);
             };
-            table.add("", node.pathPrefix() + "/health/quick answers 503: " + why);
+            table.add("", pathPrefix + "/health/quick answers 503: " + why);
         }
     }
 
@@ -227,36 +179,25 @@ public final class StatusText implements Handler {
     }
 
     private static String describe(MemberRow row, ClusterHealth cluster) {
+        Optional<MemberHealth> problem = cluster.problemOf(row.address());
         if (!row.answers() && !row.status().isGone()) {
-            return cluster.problems().stream()
-                    .filter(problem -> problem.address().equals(row.address()))
-                    .map(MemberHealth::explain)
-                    .findFirst()
-                    .orElse(row.address() + " does not answer");
+            return problem.map(MemberHealth::explain).orElse(row.address() + " does not answer");
         }
         if (row.status() != MemberStatus.UP) {
             return row.address() + " is " + row.status().label();
         }
-        // A member that only misses the replicas of another one says "degraded", and is well.
-        boolean well = cluster.problems().stream()
-                .noneMatch(problem -> problem.address().equals(row.address()));
+        // A member that only misses the replicas of another one calls itself degraded, but is shown as healthy.
         String health = row.summary().map(summary -> summary.health().label()).orElse("up");
-        return row.address() + " is " + (well ? OverallStatus.HEALTHY.label() : health)
-                + row.summary()
-                        .flatMap(MemberSummary::details)
-                        .map(StatusText::describe)
-                        .orElse("")
+        return row.address() + " is " + (problem.isEmpty() ? OverallStatus.HEALTHY.label() : health)
+                + row.details().map(StatusText::describe).orElse("")
                 + row.isRestartSafe()
                         .map(safe -> safe ? ", safe to restart" : ", not safe to restart")
                         .orElse("");
     }
 
     private static String describe(MemberDetails details) {
-        return " and " + readiness(details.ready(), details.takesTraffic()) + ", leads " + count(details.leading());
-    }
-
-    private static String count(int shards) {
-        return shards == 1 ? "1 shard" : shards + " shards";
+        return " and " + readiness(details.ready(), details.takesTraffic()) + ", leads "
+                + ShardIds.describeCount(details.leading());
     }
 
     private static List<String> checks(HealthReport report, DetailLevel detailLevel) {

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The registrar of each extension of the library: marks all that has a name as the library's. The mark is on the things themselves, so it
- * also reaches the sidecar if the host installs the extension through one of its own. Not thread-safe.
+ * Marks the checks, gates, routes and lines of an extension as the library's, so that they are renamed if the host uses their names. Each carries
+ * the mark itself, so it also reaches the sidecar if the host installs the extension through one of its own. Not thread-safe.
  */
 public final class LibraryRegistrar implements Registrar {
 
@@ -41,11 +41,13 @@ public final class LibraryRegistrar implements Registrar {
      *
      * @param headline a few words that an operator must read before the verdict, although no probe fails. The text explains them. Callers
      *     who may not see details read them too. Called on the event loop; must not block or throw
+     * @param check the declared name of the check that reports the same as the headline, so that the status need not name it again
      */
-    public record Line(Supplier<String> text, Supplier<Optional<String>> headline) implements Supplier<String> {
+    public record Line(Supplier<String> text, Supplier<Optional<String>> headline, Optional<String> check)
+            implements Supplier<String> {
 
         public Line(Supplier<String> text) {
-            this(text, Optional::empty);
+            this(text, Optional::empty, Optional.empty());
         }
 
         @Override

@@ -168,7 +168,7 @@ class ClusterAssessmentTest {
                 "All is well",
                 true,
                 Optional.empty(),
-                Optional.of(new MemberDetails(ready, takesTraffic, 2, Optional.of(true), List.of())));
+                Optional.of(new MemberDetails(ready, takesTraffic, 2, Optional.of(true), List.of(), ShardIds.NONE)));
     }
 
     @Test
@@ -218,7 +218,7 @@ class ClusterAssessmentTest {
                 "All is well",
                 true,
                 Optional.of(new ShardSummary(0, ShardIds.NONE, ShardIds.NONE, ShardIds.NONE, new TreeMap<>())),
-                Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of())));
+                Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIds.NONE)));
         assessment.addAnswer("n1", MemberStatus.UP, ready);
         assessment.addPeer("n2", MemberStatus.UP, peer(false, ready));
         assessment.addPeer("n3", MemberStatus.UNREACHABLE, Optional.empty());

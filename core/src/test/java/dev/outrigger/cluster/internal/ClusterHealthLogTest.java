@@ -26,7 +26,13 @@ class ClusterHealthLogTest {
     private void checkWithout(String... away) {
         List<MemberHealth> problems = Stream.of(away)
                 .map(member -> new MemberHealth(
-                        member, MemberStatus.UNREACHABLE, true, OverallStatus.UNKNOWN, "unreachable", Optional.empty()))
+                        member,
+                        MemberStatus.UNREACHABLE,
+                        true,
+                        OverallStatus.UNKNOWN,
+                        "unreachable",
+                        Optional.empty(),
+                        Optional.empty()))
                 .toList();
         health = Optional.of(new ClusterHealth(3, "n1", problems, ShardIds.NONE, ShardIds.NONE, Map.of(), List.of()));
         log.check();

@@ -22,7 +22,7 @@ class NewlyAwayTest {
             "All is well",
             true,
             Optional.empty(),
-            Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of())));
+            Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIds.NONE)));
 
     private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
     private MemberStatus n2 = MemberStatus.UP;

@@ -13,6 +13,7 @@ import dev.outrigger.health.internal.SwitchableCheck;
 import dev.outrigger.shard.ShardRule;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OverallHealthTest {
@@ -38,24 +39,15 @@ class OverallHealthTest {
     }
 
     @Test
-    void aCheckThatSaysTheSameAsTheHeadlineIsNotNamedAfterIt() {
-        disk.setResult(HealthResult.unhealthy("Data is lost: the disk is new."));
-        monitor.runDueChecks();
-        Headline headline = new Headline("Data is lost", "note");
-
-        assertThat(headline.rest(health().message(), monitor.report())).isEmpty();
-        assertThat(headline.rest("Not well: engine, disk; n2: Not well: disk", monitor.report()))
-                .isEqualTo("; Not well: engine; n2: Not well: disk");
-    }
-
-    @Test
     void failedChecksAreNamed() {
         disk.setResult(HealthResult.unhealthy("full: /var/data"));
         monitor.runDueChecks();
-        assertThat(health()).isEqualTo(new OverallHealth(OverallStatus.DEGRADED, "Not well: disk"));
+        assertThat(health()).isEqualTo(new OverallHealth(OverallStatus.DEGRADED, "Not well: disk", List.of("disk")));
         engine.setResult(HealthResult.unhealthy("dead"));
         monitor.advanceAndRun(Duration.ofSeconds(6));
-        assertThat(health()).isEqualTo(new OverallHealth(OverallStatus.UNHEALTHY, "Not well: engine, disk"));
+        assertThat(health())
+                .isEqualTo(new OverallHealth(
+                        OverallStatus.UNHEALTHY, "Not well: engine, disk", List.of("engine", "disk")));
     }
 
     @Test

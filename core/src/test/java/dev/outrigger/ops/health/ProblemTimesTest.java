@@ -87,7 +87,7 @@ class ProblemTimesTest {
     /** Observes a cluster a second later in which n2 tells these problems, and returns that time. */
     private Instant tells(MemberProblem... problems) {
         OverallStatus health = problems.length == 0 ? OverallStatus.HEALTHY : OverallStatus.DEGRADED;
-        MemberDetails details = new MemberDetails(true, true, 0, Optional.empty(), List.of(problems));
+        MemberDetails details = new MemberDetails(true, true, 0, Optional.empty(), List.of(problems), ShardIds.NONE);
         return observe(
                 health, Optional.of(new MemberSummary(health, "", false, Optional.empty(), Optional.of(details))));
     }
@@ -105,7 +105,7 @@ class ProblemTimesTest {
         boolean answers = summary.isPresent();
         List<MemberHealth> notWell = health == OverallStatus.HEALTHY
                 ? List.of()
-                : List.of(new MemberHealth("n2", status, answers, health, "", Optional.empty()));
+                : List.of(new MemberHealth("n2", status, answers, health, "", Optional.empty(), Optional.empty()));
         List<MemberRow> rows = List.of(new MemberRow("n2", status, answers, summary));
         cluster = Optional.of(new ClusterHealth(2, "n1", notWell, ShardIds.NONE, ShardIds.NONE, Map.of(), rows));
         times.observe(cluster.get(), false);

@@ -17,6 +17,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.FakeShardProvider;
 import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardProvider;
@@ -43,7 +44,8 @@ class StatusProblemsTest {
                 .shards(ShardProvider.of(1, () -> List.of(new ShardState(0, shard, leadership, 1, 1, 1)))));
         monitor.runDueChecks();
         ClusterHealth cluster = new ClusterHealth(3, "n1", notWell, ShardIds.NONE, ShardIds.NONE, Map.of(), rows);
-        return StatusProblems.of(monitor.healthMonitor.report(), "node-1", Optional.of(cluster), false).stream()
+        HealthReport report = monitor.healthMonitor.report();
+        return StatusProblems.of(MemberProblem.in(report), report, "node-1", Optional.of(cluster), false).stream()
                 .map(entry -> entry.member().orElse("all") + " "
                         + entry.problem().reason() + ": " + entry.problem().action())
                 .toList();
@@ -58,7 +60,8 @@ class StatusProblemsTest {
         shards.failWith(new IllegalStateException("disk is read-only"));
         for (String message : List.of("", "the shard states are too old; ")) {
             monitor.advanceAndRun(Duration.ofSeconds(10));
-            assertThat(StatusProblems.of(monitor.report(), "n1", Optional.empty(), false))
+            assertThat(StatusProblems.of(
+                            MemberProblem.in(monitor.report()), monitor.report(), "n1", Optional.empty(), false))
                     .extracting(StatusProblems.Entry::problem)
                     .containsExactly(new MemberProblem(
                             "shards",
@@ -69,12 +72,18 @@ class StatusProblemsTest {
     }
 
     private void notWell(String address, boolean answers, MemberStatus status) {
-        notWell.add(
-                new MemberHealth(address, status, answers, OverallStatus.DEGRADED, "Not well: disk", Optional.empty()));
+        notWell.add(new MemberHealth(
+                address,
+                status,
+                answers,
+                OverallStatus.DEGRADED,
+                "Not well: disk",
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private void tells(String address, MemberStatus status, MemberProblem... problems) {
-        MemberDetails details = new MemberDetails(false, false, 0, Optional.of(true), List.of(problems));
+        MemberDetails details = new MemberDetails(false, false, 0, Optional.of(true), List.of(problems), ShardIds.NONE);
         rows.add(new MemberRow(
                 address,
                 status,
@@ -160,7 +169,13 @@ class StatusProblemsTest {
     @Test
     void theNetworkIsNoSuspectIfAMajorityIsMissing() {
         MemberHealth alone = new MemberHealth(
-                "n2", MemberStatus.UNREACHABLE, true, OverallStatus.ERROR, "No shard is available", Optional.empty());
+                "n2",
+                MemberStatus.UNREACHABLE,
+                true,
+                OverallStatus.ERROR,
+                "No shard is available",
+                Optional.empty(),
+                Optional.empty());
         notWell.add(alone);
         assertThat(problems()).containsExactly("n2 unreachable: " + BuiltInReason.UNREACHABLE.action());
         notWell("n3", false, MemberStatus.UNREACHABLE);

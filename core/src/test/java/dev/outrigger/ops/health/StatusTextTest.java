@@ -18,12 +18,14 @@ import dev.outrigger.health.internal.FakeShardProvider;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
+import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
@@ -36,12 +38,24 @@ class StatusTextTest {
             .gate(recovery)
             .shards(shards));
     private Optional<ClusterHealth> cluster = Optional.empty();
-    private final StatusText text = new StatusText(
-            new StatusText.Node("n1", "1.2", "/ops"),
-            monitor::report,
-            () -> cluster,
-            () -> false,
-            Map.of("backup", () -> "the last one was completed 20 h ago"));
+    private final StatusText text =
+            text("/ops", monitor, false, Map.of("backup", () -> "the last one was completed 20 h ago"));
+
+    private StatusText text(
+            String prefix, ManualMonitor node, boolean leaveHasFailed, Map<String, Supplier<String>> lines) {
+        ProblemTimes times = ProblemTimes.of(node.healthMonitor, node.clock);
+        return StatusText.of(
+                new NodeStatus.Sources(
+                        "n1",
+                        "1.2",
+                        LibraryNames.unchanged(),
+                        lines,
+                        node::report,
+                        () -> cluster,
+                        times,
+                        () -> leaveHasFailed),
+                prefix);
+    }
 
     private String get(FakeRequest request) {
         monitor.runDueChecks();
@@ -60,9 +74,15 @@ class StatusTextTest {
                 "Not every shard is well",
                 true,
                 Optional.empty(),
-                Optional.of(new MemberDetails(true, true, 1, Optional.of(false), List.of())));
+                Optional.of(new MemberDetails(true, true, 1, Optional.of(false), List.of(), ShardIds.NONE)));
         MemberHealth away = new MemberHealth(
-                "n2", MemberStatus.UNREACHABLE, false, OverallStatus.UNKNOWN, "does not answer", Optional.empty());
+                "n2",
+                MemberStatus.UNREACHABLE,
+                false,
+                OverallStatus.UNKNOWN,
+                "does not answer",
+                Optional.empty(),
+                Optional.empty());
         cluster = Optional.of(new ClusterHealth(
                 3,
                 "n1",
@@ -104,10 +124,9 @@ class StatusTextTest {
                 .check("disk", CheckOptions.readiness(), disk)
                 .check("log", CheckOptions.readiness(), disk));
         two.runDueChecks();
-        StatusText failing = new StatusText(
-                new StatusText.Node("n1", "1.2", ""), two::report, Optional::empty, () -> false, Map.of("jobs", () -> {
-                    throw new IllegalStateException("closed");
-                }));
+        StatusText failing = text("", two, false, Map.of("jobs", () -> {
+            throw new IllegalStateException("closed");
+        }));
         assertThat(ProbeClient.responseText(failing.handle(FakeRequest.get("/?verbose"))))
                 .startsWith("""
                         200 DEGRADED  Not well: disk, log
@@ -120,12 +139,7 @@ class StatusTextTest {
 
     @Test
     void aLineWithoutTextIsLeftOut() {
-        StatusText text = new StatusText(
-                new StatusText.Node("n1", "1.2", ""),
-                monitor::report,
-                Optional::empty,
-                () -> false,
-                Map.of("note", () -> "", "jobs", () -> "none running"));
+        StatusText text = text("", monitor, false, Map.of("note", () -> "", "jobs", () -> "none running"));
         assertThat(ProbeClient.responseText(text.handle(FakeRequest.get("/?verbose"))))
                 .contains("\njobs      none running\n")
                 .doesNotContain("note");
@@ -136,8 +150,7 @@ class StatusTextTest {
         recovery.open();
         get();
         monitor.healthMonitor.drain();
-        StatusText failed = new StatusText(
-                new StatusText.Node("n1", "1.2", ""), monitor::report, Optional::empty, () -> true, Map.of());
+        StatusText failed = text("", monitor, true, Map.of());
         assertThat(ProbeClient.responseText(failed.handle(FakeRequest.get("/?verbose"))))
                 .startsWith("""
                         200 NOT READY the node could not leave its cluster

@@ -18,17 +18,16 @@ export const members = ({ status: { cluster }, connections }) =>
         h('tbody', {}, cluster.nodes.map(node => row(cluster, node, pagesOfMembers(connections)[node.address]))));
 
 function row({ self, not_well }, node, page) {
-    const isAway = !node.answers || node.status === 'unreachable';
     // A member that only lacks the replicas of another one needs no help.
     const isFine = node.health === 'degraded' && !not_well.some(other => other.address === node.address);
     return h('tr', { 'data-member': node.address },
         h('th', { scope: 'row' },
             page ? h('a', { href: page }, node.address) : node.address,
             node.address === self && h('small', {}, ' this node')),
-        h('td', {}, word(!node.answers ? 'silent' : isAway ? 'unreachable' : isFine ? 'healthy' : node.health)),
-        h('td', { class: (node.ready === false || node.takes_traffic === false) && !isAway ? null : 'fine' }, isAway ? UNKNOWN : traffic(node)),
-        h('td', {}, isAway ? UNKNOWN : shards(node, isFine)),
-        h('td', { 'data-label': 'safe to restart' }, isAway ? UNKNOWN : restart(node)));
+        h('td', {}, word(!node.answers ? 'silent' : node.away ? node.status : isFine ? 'healthy' : node.health)),
+        h('td', { class: (node.ready === false || node.takes_traffic === false) && !node.away ? null : 'fine' }, node.away ? UNKNOWN : traffic(node)),
+        h('td', {}, node.away ? UNKNOWN : shards(node, isFine)),
+        h('td', { 'data-label': 'safe to restart' }, node.away ? UNKNOWN : restart(node)));
 }
 
 const traffic = ({ ready, takes_traffic: takesTraffic }) =>

@@ -23,8 +23,13 @@ export function problems(state) {
 /** Without a token the node tells names only. */
 const namesOnly = ready => (ready?.reasons ?? []).map(reason => ({ reason: '', message: reason }));
 
-/** These messages continue the names of the members: "n2, n3 do not answer". */
-const plural = message => message.replace(/^does not answer/, 'do not answer').replace(/^is unreachable/, 'are unreachable');
+/** Returns the message that follows the names of several members: "n2, n3 do not answer". */
+function plural({ reason, message, cause }) {
+    if (reason === 'no_answer') {
+        return cause ? `do not answer, because ${cause}` : 'do not answer';
+    }
+    return reason === 'unreachable' ? 'are unreachable' : message;
+}
 
 /** Joins the same problem of several members. */
 function grouped(list) {
@@ -36,7 +41,7 @@ function grouped(list) {
         group.members.push(each.member);
         groups.set(key, group);
     }
-    return [...groups.values()].map(group => (group.members.length > 1 ? { ...group, message: plural(group.message) } : group));
+    return [...groups.values()].map(group => (group.members.length > 1 ? { ...group, message: plural(group) } : group));
 }
 
 function problem({ members, problems, reason, message, action, link }, view) {

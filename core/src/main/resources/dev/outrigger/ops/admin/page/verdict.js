@@ -10,13 +10,15 @@ const VERDICTS = {
     unknown: ['unknown', 'Unknown'],
     silent: ['bad', 'No answer'],
     unreachable: ['bad', 'Unreachable'],
+    down: ['bad', 'Down'],
+    removed: ['bad', 'Removed'],
 };
 
 const NOT_READY = ['bad', 'Not ready'];
 const REFUSES_TRAFFIC = ['bad', 'Refuses traffic'];
 const MAINTENANCE = ['warn', 'In maintenance'];
 
-// The sidecar only answers probes. It stops no client, and those of a product such as Kafka never ask it.
+// The sidecar only answers probes. It blocks no client, and the clients of a product such as Kafka never ask a probe.
 const IN_MAINTENANCE = 'The probes tell load balancers to avoid this node. Clients that connect directly are not affected';
 const UNREADY = 'This node is not ready for traffic';
 const READY = 'This node is ready for traffic';
@@ -40,13 +42,14 @@ export function verdict({ status, ready, takesTraffic }) {
         const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
         const refuses = status.ready && status.takes_traffic === false;
         const health = refuses ? REFUSES_TRAFFIC : VERDICTS[status.health];
-        const [tone, title] = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? health : notReady);
+        const shown = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? health : notReady);
+        const [tone, title] = shown;
         const { headline } = status;
-        const maintenance = status.maintenance && title !== MAINTENANCE[1] && 'This node is in maintenance';
+        const maintenance = status.maintenance && shown !== MAINTENANCE && 'This node is in maintenance';
         const traffic = status.maintenance ? IN_MAINTENANCE
             : !status.ready ? UNREADY
             : refuses ? REFUSING : status.health === 'healthy' && !headline ? '' : READY;
-        const reason = [maintenance, traffic, consequence(status)].filter(Boolean).join('. ');
+        const reason = [maintenance, traffic, status.short_message].filter(Boolean).join('. ');
         return headline && tone === 'good'
             ? { tone: 'warn', title: headline, reason: `All checks pass. ${reason}` }
             : { tone, title: [title, headline].filter(Boolean).join('. '), reason };
@@ -57,17 +60,4 @@ export function verdict({ status, ready, takesTraffic }) {
     return ready.ok
         ? { tone: 'good', title: 'Ready', reason: READY }
         : { tone: 'bad', title: 'Not ready', reason: UNREADY };
-}
-
-/** Leaves out of the message what the list of problems says too: "n3 does not answer; 4 shards have lost a replica". */
-function consequence({ health, headline, message, problems = [] }) {
-    const members = problems.map(problem => problem.member);
-    const isListed = part =>
-        part === headline
-        || part === MAINTENANCE[1]
-        || part.startsWith('Not well: ')
-        || members.includes(part.split(/:? /)[0])
-        || (part.endsWith('on no member that answers') && problems.some(problem => problem.reason === 'missing_shards'))
-        || (part.endsWith('lost a replica') && health === 'error');
-    return message.split('; ').filter(part => !isListed(part)).join('; ');
 }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.operation.replacement.Replacement;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementCheck;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementNote;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
@@ -74,7 +75,8 @@ public final class ReplacementRoutes {
                 () -> note.get()
                         .flatMap(ReplacementNote::headline)
                         .or(() -> Optional.of("This node has none of the tables of its backups")
-                                .filter(any -> tablesLost.getAsBoolean())));
+                                .filter(any -> tablesLost.getAsBoolean())),
+                Optional.of(ReplacementCheck.NAME));
     }
 
     public static List<Route> of(

@@ -1,0 +1,165 @@
+package dev.outrigger.ops.health;
+
+import dev.outrigger.cluster.internal.ClusterHealth;
+import dev.outrigger.cluster.internal.MemberProblem;
+import dev.outrigger.cluster.internal.OverallStatus;
+import dev.outrigger.health.Lifecycle;
+import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.Explanation;
+import dev.outrigger.health.internal.FailureWarmUp;
+import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.naming.NameKind;
+import dev.outrigger.ops.internal.LibraryRegistrar;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The status of the node and its cluster at one moment. {@link StatusRoute} writes it as JSON, and {@link StatusText} as text. Each request
+ * creates its own, on the event loop.
+ */
+public final class NodeStatus {
+
+    private static final String LEAVE_FAILED = "leave_failed";
+
+    final HealthReport report;
+    final Optional<ClusterHealth> cluster;
+    final OverallHealth ownHealth;
+    final Optional<Headline> headline;
+
+    private final Sources sources;
+    private final boolean leaveHasFailed;
+    private final String clusterMessage;
+
+    /**
+     * Where the status comes from. The suppliers must not block.
+     *
+     * @param version the version of the host's product
+     * @param lines the lines that the host and extensions add to the text, by their names
+     * @param cluster the health of the cluster; empty without one, and before it is known
+     * @param leaveHasFailed whether this node failed to leave its cluster
+     */
+    public record Sources(
+            String nodeId,
+            String version,
+            LibraryNames names,
+            Map<String, Supplier<String>> lines,
+            Supplier<HealthReport> report,
+            Supplier<Optional<ClusterHealth>> cluster,
+            ProblemTimes times,
+            BooleanSupplier leaveHasFailed) {}
+
+    /** What the status says first, with the names of the line that explains it and of the check that reports the same. It changes no probe. */
+    record Headline(String text, String line, Optional<String> check) {}
+
+    NodeStatus(Sources sources) {
+        this.sources = sources;
+        this.report = sources.report().get();
+        this.cluster = sources.cluster().get();
+        this.leaveHasFailed = sources.leaveHasFailed().getAsBoolean();
+        this.ownHealth = OverallHealth.of(report);
+        this.clusterMessage = cluster.map(ClusterHealth::message).orElse("");
+        this.headline = sources.lines().entrySet().stream()
+                .flatMap(line -> headlineOf(line.getKey(), line.getValue()).stream())
+                .findFirst();
+    }
+
+    private static Optional<Headline> headlineOf(String name, Supplier<String> line) {
+        return line instanceof LibraryRegistrar.Line own
+                ? own.headline().get().map(text -> new Headline(text, name, own.check()))
+                : Optional.empty();
+    }
+
+    /** Loads the classes that a status needs, because the event loop must not wait for the disk. */
+    static void loadClasses() {
+        FailureWarmUp.initialize(List.of(
+                ClusterHealth.class,
+                ClusterHealthJson.class,
+                LibraryNames.class,
+                MemberProblem.class,
+                NodeStatus.class,
+                OverallHealth.class,
+                OverallStatus.class,
+                PreviousRun.class,
+                StatusProblems.class));
+    }
+
+    /** Returns all values of the life cycle that clients see. */
+    static List<String> lifecycles() {
+        return Stream.concat(Stream.of(Lifecycle.values()).map(Lifecycle::label), Stream.of(LEAVE_FAILED))
+                .toList();
+    }
+
+    static String lifecycle(Lifecycle lifecycle, boolean leaveHasFailed) {
+        return lifecycle == Lifecycle.DRAINING && leaveHasFailed ? LEAVE_FAILED : lifecycle.label();
+    }
+
+    String lifecycle() {
+        return lifecycle(report.lifecycle(), leaveHasFailed);
+    }
+
+    /** Returns the health of this node, or that of the rest of its cluster if that is worse. */
+    OverallStatus health() {
+        return cluster.map(ClusterHealth::health)
+                .filter(others -> !clusterMessage.isEmpty() && others.compareTo(ownHealth.status()) < 0)
+                .orElse(ownHealth.status());
+    }
+
+    List<StatusProblems.Entry> problems() {
+        return StatusProblems.of(sources.times().own(report), report, sources.nodeId(), cluster, leaveHasFailed);
+    }
+
+    /** Returns the headline, then what is wrong on this node, and then what is wrong on other members. */
+    String message() {
+        return join(headline.map(Headline::text).orElse(""), ownMessage(), clusterMessage);
+    }
+
+    /** Returns the message for the text form. That has no field for readiness, so a healthy node says here why it is not ready. */
+    String firstLine() {
+        String first = headline.map(shown -> shown.text() + " (see '" + shown.line() + "' below)")
+                .orElse("");
+        if (health() != OverallStatus.HEALTHY || report.isReady()) {
+            return join(first, ownMessage(), clusterMessage);
+        }
+        String reason = report.reasons().get(0);
+        String why = reason + ": " + Explanation.of(report, reason).message();
+        return join(first, leaveHasFailed ? StatusProblems.LEAVE_FAILED : why);
+    }
+
+    /** Returns the message for a reader who also sees the headline, the failing checks, the maintenance and these problems. */
+    String shortMessage(List<StatusProblems.Entry> shown) {
+        boolean inMaintenance =
+                health() == OverallStatus.HEALTHY && report.maintenanceReason().isPresent();
+        String own = inMaintenance || !ownHealth.failingChecks().isEmpty() ? "" : ownMessage();
+        List<String> members =
+                shown.stream().flatMap(entry -> entry.member().stream()).toList();
+        boolean withMissing = shown.stream().noneMatch(entry -> entry.problem().is(BuiltInReason.MISSING_SHARDS));
+        boolean withReduced = health() != OverallStatus.ERROR; // Unavailable shards matter more than lost replicas.
+        Optional<String> others = cluster.map(known -> known.messageWithout(members, withMissing, withReduced));
+        return join(own, others.orElse(""));
+    }
+
+    /** Returns what the message says about this node; empty if the headline and the other members explain everything. */
+    private String ownMessage() {
+        if (ownHealth.status() == OverallStatus.HEALTHY) {
+            return headline.isEmpty() && clusterMessage.isEmpty() ? ownHealth.message() : "";
+        }
+        boolean othersAtFault =
+                !clusterMessage.isEmpty() && !cluster.orElseThrow().includesSelf();
+        if (ownHealth.status() == OverallStatus.DEGRADED && othersAtFault) {
+            return ""; // This node only misses the replicas of another member.
+        }
+        return headline.flatMap(Headline::check)
+                .map(check -> ownHealth.messageWithout(sources.names().inEffect(NameKind.CHECK, check)))
+                .orElse(ownHealth.message());
+    }
+
+    private static String join(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+    }
+}

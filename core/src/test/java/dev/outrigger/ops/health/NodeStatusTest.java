@@ -1,0 +1,132 @@
+package dev.outrigger.ops.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.cluster.MemberStatus;
+import dev.outrigger.cluster.internal.ClusterHealth;
+import dev.outrigger.cluster.internal.MemberHealth;
+import dev.outrigger.cluster.internal.OverallStatus;
+import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.HealthMonitorBuilder;
+import dev.outrigger.health.internal.LibraryCheck;
+import dev.outrigger.health.internal.ManualMonitor;
+import dev.outrigger.health.internal.SwitchableCheck;
+import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.ops.internal.LibraryRegistrar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class NodeStatusTest {
+
+    private final SwitchableCheck engine = new SwitchableCheck();
+    private final SwitchableCheck disk = new SwitchableCheck();
+    private final LibraryNames names = new LibraryNames("");
+    private final HealthMonitorBuilder builder = HealthMonitor.builder()
+            .names(names)
+            .check("engine", CheckOptions.readiness(), engine)
+            .check("disk", CheckOptions.readiness(), new LibraryCheck(disk));
+    private final List<MemberHealth> notWell = new ArrayList<>();
+    private Optional<String> headline = Optional.empty();
+    private ShardIds missing = ShardIds.NONE;
+    private ShardIds reduced = ShardIds.NONE;
+
+    @Test
+    void aHeadlineReplacesAllIsWell() {
+        headline = Optional.of("Data is lost");
+        NodeStatus status = status();
+
+        assertThat(status.message()).isEqualTo("Data is lost");
+        assertThat(status.firstLine()).isEqualTo("Data is lost (see 'note' below)");
+        assertThat(status.shortMessage(status.problems())).isEmpty();
+    }
+
+    @Test
+    void theCheckOfAHeadlineIsNotNamedAfterItWhateverItSays() {
+        headline = Optional.of("Data is lost");
+        disk.setResult(HealthResult.unhealthy("The disk is new."));
+
+        assertThat(status().message()).isEqualTo("Data is lost");
+    }
+
+    @Test
+    void aHeadlineHidesNoOtherCheckAndNoMember() {
+        headline = Optional.of("Data is lost");
+        disk.setResult(HealthResult.unhealthy("The disk is new."));
+        engine.setResult(HealthResult.unhealthy("Data is lost"));
+        addMember("n1", MemberStatus.UP);
+        addMember("n2", MemberStatus.UP);
+        NodeStatus status = status();
+
+        assertThat(status.message()).isEqualTo("Data is lost; Not well: engine; n2: Not well: disk");
+        assertThat(status.shortMessage(status.problems())).isEmpty();
+    }
+
+    @Test
+    void aHeadlineFindsItsCheckAfterThatWasRenamed() {
+        headline = Optional.of("Data is lost");
+        disk.setResult(HealthResult.unhealthy("The disk is new."));
+        builder.check("disk", CheckOptions.readiness(), () -> HealthResult.unhealthy("full"));
+
+        assertThat(status().message()).isEqualTo("Data is lost; Not well: disk");
+    }
+
+    @Test
+    void theShortMessageLeavesOutOnlyTheMembersThatTheReaderSees() {
+        addMember("n2", MemberStatus.UNREACHABLE);
+        reduced = shard(0);
+        NodeStatus status = status();
+
+        assertThat(status.shortMessage(status.problems())).isEqualTo("1 shard has lost a replica");
+        assertThat(status.shortMessage(List.of())).isEqualTo("n2 is unreachable; 1 shard has lost a replica");
+    }
+
+    @Test
+    void missingShardsHideLostReplicasInTheShortMessage() {
+        addMember("n2", MemberStatus.UNREACHABLE);
+        reduced = shard(0);
+        missing = shard(1);
+        NodeStatus status = status();
+
+        assertThat(status.health()).isEqualTo(OverallStatus.ERROR);
+        assertThat(status.shortMessage(status.problems())).isEqualTo("1 shard is available on no member that answers");
+    }
+
+    @Test
+    void missingShardsThatAreListedAsAProblemAreNotInTheShortMessage() {
+        missing = shard(1);
+        NodeStatus status = status();
+
+        assertThat(status.shortMessage(status.problems())).isEmpty();
+    }
+
+    private static ShardIds shard(int id) {
+        return ShardIds.parse(String.valueOf(id));
+    }
+
+    private void addMember(String address, MemberStatus status) {
+        notWell.add(new MemberHealth(
+                address, status, true, OverallStatus.DEGRADED, "Not well: disk", Optional.empty(), Optional.empty()));
+    }
+
+    private NodeStatus status() {
+        ManualMonitor monitor = new ManualMonitor(builder);
+        monitor.runDueChecks();
+        return new NodeStatus(new NodeStatus.Sources(
+                "n1",
+                "1.2",
+                names,
+                Map.of(
+                        "note",
+                        new LibraryRegistrar.Line(() -> "Restore a backup.", () -> headline, Optional.of("disk"))),
+                monitor::report,
+                () -> Optional.of(new ClusterHealth(2, "n1", notWell, missing, reduced, Map.of(), List.of())),
+                ProblemTimes.of(monitor.healthMonitor, monitor.clock),
+                () -> false));
+    }
+}
