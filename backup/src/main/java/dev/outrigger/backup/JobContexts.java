@@ -64,7 +64,6 @@ final class JobContexts {
         BackupContext backup = backupContext(settings, names, data);
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
-        metrics.readResults(queue.tasks(BackupTask.TYPE), BackupTask::locationOf);
         LegacyDamage legacyDamage = new LegacyDamage(backup);
         legacyDamage.readHistory(queue);
         Repositories repositories = new Repositories(

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.FilesAtStart;
 import dev.outrigger.backup.internal.host.MarkerFile;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
-import dev.outrigger.backup.internal.host.RestoreWarning;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.host.UnixFile;
@@ -149,20 +149,20 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     }
 
     @Override
-    public List<String> warnings(TableSnapshot snapshot) throws IOException {
-        List<String> warnings = new ArrayList<>();
+    public List<BackupWarning> warnings(TableSnapshot snapshot) throws IOException {
+        List<BackupWarning> warnings = new ArrayList<>();
         if (snapshot instanceof DirectorySnapshot taken) {
-            whyNotRestorable(taken.table().name).ifPresent(warnings::add);
+            whyNotRestorable(taken.table().name).map(BackupWarning::of).ifPresent(warnings::add);
             Optional<HardLinks.Copies> copies = hardLinks.find(taken.table(), taken.linkedFiles());
             whyTooLarge(taken, copies.map(HardLinks.Copies::bytesWithinTable).orElse(0L))
                     .ifPresent(warnings::add);
             copies.ifPresent(found -> warnings.add(describe(taken.table().name, found)));
-            warnings.addAll(taken.warnings());
+            taken.warnings().forEach(text -> warnings.add(BackupWarning.of(text)));
         }
         return warnings;
     }
 
-    private Optional<String> whyTooLarge(DirectorySnapshot taken, long copiedBytes) {
+    private Optional<BackupWarning> whyTooLarge(DirectorySnapshot taken, long copiedBytes) {
         long bytes = taken.files().stream().mapToLong(ShardFile::bytes).sum();
         long volume = new File(volume().toString()).getTotalSpace();
         if (volume == 0 || bytes <= volume) {
@@ -172,14 +172,14 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
         String cause = bytes - copiedBytes > volume
                 ? "at their full length, with their holes"
                 : "with a copy for each hard link";
-        return Optional.of(RestoreWarning.LARGER_THAN_VOLUME.about(
+        return Optional.of(BackupWarning.Kind.LARGER_THAN_VOLUME.about(
                 taken.table().name,
                 "its files have " + bytes + " bytes " + cause + ", and this volume has " + volume
                         + ". Enlarge the volume, or restore on a node with a larger one"));
     }
 
-    private static String describe(TableName table, HardLinks.Copies copies) {
-        return RestoreWarning.HARD_LINKS.about(
+    private static BackupWarning describe(TableName table, HardLinks.Copies copies) {
+        return BackupWarning.Kind.HARD_LINKS.about(
                 table,
                 "for example, " + copies.example() + ". The copies need at least " + copies.bytes()
                         + " bytes more than the links. Keep that much space free. If the engine can do without the further names,"

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -174,6 +175,7 @@ class CheckpointLinksTest {
         });
         try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
             assertThat(TableLayout.of(tables).warnings(snapshot))
+                    .map(BackupWarning::text)
                     .singleElement()
                     .asString()
                     .contains("'second' is the same file as 'rows'");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.outrigger.backup.TestFiles;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.StagedTable;
@@ -146,6 +147,7 @@ class CheckpointTest {
 
         try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
             assertThat(TableLayout.of(tables).warnings(snapshot))
+                    .map(BackupWarning::text)
                     .hasSize(warns ? 1 : 0)
                     .allMatch(warning -> warning.contains("has 'db/CURRENT' in another directory"));
         }
@@ -180,6 +182,7 @@ class CheckpointTest {
             assertThat(snapshot.shards().get(0).description().fingerprint()).contains("{rows=copied}");
             assertThat(TestHost.read(snapshot)).containsExactly(entry("rows", "recovered"));
             assertThat(TableLayout.of(tables).warnings(snapshot))
+                    .map(BackupWarning::text)
                     .singleElement()
                     .asString()
                     .contains("'LOG'", "'cache'");

@@ -14,6 +14,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.LogCapture;
 import dev.outrigger.backup.TmpfsMount;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -297,6 +298,7 @@ class SnapshotRulesTest {
                 try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
                     assertThat(read(snapshot).get("file")).startsWith("xxx\0");
                     assertThat(TableLayout.of(tables).warnings(snapshot))
+                            .map(BackupWarning::text)
                             .singleElement()
                             .asString()
                             .contains("needs a larger volume to be restored");

@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -110,6 +111,7 @@ class UnclosedTableTest {
         try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {
             assertThat(TestHost.read(snapshot)).containsEntry("1.log", "old");
             assertThat(layout.warnings(snapshot))
+                    .map(BackupWarning::text)
                     .singleElement()
                     .asString()
                     .contains("left '1.log' open", "may lack the latest writes");

@@ -65,7 +65,7 @@ public interface TableLayout {
     }
 
     /** Names what a snapshot leaves out, and what would prevent its restore. */
-    default List<String> warnings(TableSnapshot snapshot) throws IOException {
+    default List<BackupWarning> warnings(TableSnapshot snapshot) throws IOException {
         return List.of();
     }
 

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.job;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
@@ -81,9 +82,9 @@ public final class BackupTask extends JobAttempt {
         }
         BackupSnapshots snapshots = waiting.resume(control.task().id());
         BackupOutcome outcome = new RestoreSpace(services, control.task().id()).addWarning(write(snapshots));
-        String document = new String(BackupJson.outcome(outcome, control.task().id(), snapshots.readBytes()), UTF_8);
+        BackupResult result = BackupResult.of(outcome, control.task().id(), snapshots.statistics());
         if (outcome.outcome() == JobOutcome.FAILED) {
-            throw failed(SavedOutcome.ended(document), describeFailure(outcome));
+            throw failed(SavedOutcome.ended(result.encode()), describeFailure(outcome));
         }
         LOG.info(
                 "Backup {} at {} has ended: {}",
@@ -97,8 +98,7 @@ public final class BackupTask extends JobAttempt {
                         .map(ManifestTable::name)
                         .toList());
         services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
-        services.metrics()
-                .recordResult(request.location(), outcome.status(), outcome.lockedUntil(), outcome.increment());
+        services.metrics().recordResult(request.location(), result);
         JobServices.followUp(
                 request.location(),
                 location -> maintenance.submitAfterBackup(
@@ -106,7 +106,7 @@ public final class BackupTask extends JobAttempt {
         if (services.policies().at(request.location()).isPresent()) {
             services.metrics().at(request.location()).recordChange();
         }
-        return new TaskResult(Optional.of(document));
+        return new TaskResult(Optional.of(new String(result.encode(), UTF_8)));
     }
 
     private BackupOutcome write(BackupSnapshots snapshots) throws IOException, RejectedRequestException, TaskFailure {
@@ -117,7 +117,7 @@ public final class BackupTask extends JobAttempt {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
             attempt.avoidSeriesOf(job -> maintenance.writerState(job) == WriterState.UNKNOWN);
-            // Holds a lock that routes and health checks need.
+            // Does not retry, because this call holds a lock that routes and health checks need.
             attempt.stampWith(services.replacement()
                     .beforeBackup(
                             repository.retrying(Retries.NONE), request.tables().isEmpty()));
@@ -168,7 +168,7 @@ public final class BackupTask extends JobAttempt {
         }
     }
 
-    /** Only the schedule begins again. An operator would take the new data for that of the time of the request. */
+    /** Fails a backup that a restore has overtaken. Only a scheduled one begins again: an operator expects the data as of the request. */
     private TaskFailure overtaken() {
         String cause =
                 "The backup was discarded, since its tables may have been restored or lost after it was requested.";

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
@@ -120,7 +121,10 @@ public final class JobOrder {
         Optional<Task> job = queue.find(claim.job());
         if (job.isEmpty() || job.get().state().isFinal()) {
             if (job.isPresent() && !isRevoked(claim.job()) && !job.get().cancelRequested()) {
-                spareUnsavedTables(claim, BackupJson.failedTables(job.get()), restores());
+                Predicate<TableName> failed = BackupResult.read(job.get().result())
+                        .map(BackupResult::failedTables)
+                        .orElse(table -> job.get().state() == TaskState.FAILED);
+                spareUnsavedTables(claim, failed, restores());
             }
             remove(claim.job());
         } else if (claim.state() == State.REVOKED

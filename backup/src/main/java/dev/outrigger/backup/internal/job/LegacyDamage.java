@@ -8,7 +8,6 @@ import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import java.io.IOException;
@@ -31,7 +30,7 @@ public final class LegacyDamage {
 
     private final BackupContext context;
 
-    /** Until they are stored. */
+    /** The damage that is not yet stored at its location. */
     private final Map<Backup, Finding> findings = new ConcurrentHashMap<>();
 
     private final Set<Backup> logged = ConcurrentHashMap.newKeySet();
@@ -50,25 +49,19 @@ public final class LegacyDamage {
                 .sorted(Comparator.comparing(Task::updatedAt))
                 .forEach(job -> {
                     try {
-                        job.result().object().ifPresent(result -> read(job, result));
+                        VerifyTask.readLegacyResult(job).ifPresent(results -> add(job, results));
                     } catch (RuntimeException e) {
                         LOG.warn("The result of {} cannot be read", job, e);
                     }
                 });
     }
 
-    private void read(Task job, JsonObject json) {
-        if (json.optionalBoolean("stored").isPresent()) {
-            return; // Its version stores results itself.
-        }
+    private void add(Task job, List<VerificationResult> results) {
         Location location = MaintenanceRequest.decode(job.payload()).location();
-        List<JsonObject> results = List.of(json);
         if (job.type().equals(VerifyTask.TYPE_OF_ALL)) {
             findings.keySet().removeIf(backup -> backup.location().equals(location));
-            results = json.objects("damaged");
         }
-        for (JsonObject each : results) {
-            VerificationResult result = VerificationResult.read(each, new BackupId(each.string("backup_id")));
+        for (VerificationResult result : results) {
             findings.put(new Backup(location, result.id()), new Finding(result, job.updatedAt()));
         }
         findings.values().removeIf(finding -> finding.result().isFine());

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
@@ -10,7 +11,6 @@ import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Instant;
@@ -28,16 +28,14 @@ public record NodePredecessors(ReplacementSearch search, TaskQueue queue, ToolRe
                 .map(Task::updatedAt)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
-        // The note ends after the job has saved its outcome, and before the job has a result.
+        // A saved result counts too, because the replacement notice ends before the job completes.
         return queue.tasks(RestoreTask.TYPE)
                 .filter(job ->
                         job.state() != TaskState.FAILED && !job.updatedAt().isBefore(backedUp))
                 .sorted(Comparator.comparing(Task::updatedAt).reversed())
-                .flatMap(
-                        job -> job.result().json().or(() -> SavedOutcome.of(job).document()).stream())
+                .flatMap(job -> RestoreResult.read(SavedOutcome.resultOf(job)).stream())
                 .findFirst()
-                .flatMap(outcome -> new TaskResult(Optional.of(outcome)).object())
-                .flatMap(BackupReference::read);
+                .flatMap(RestoreResult::backup);
     }
 
     @Override

@@ -1,12 +1,13 @@
 package dev.outrigger.backup.internal.job;
 
-import dev.outrigger.backup.internal.host.RestoreWarning;
+import dev.outrigger.backup.internal.host.BackupWarning;
+import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.json.JsonFormatException;
-import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -63,19 +64,20 @@ public final class RestoreOutlook {
         Set<String> seenTables = new HashSet<>();
         for (Task job : newestFirst) {
             try {
-                JsonObject result = job.result().object().orElseThrow();
-                result.optionalStrings("warnings").orElse(List.of()).stream()
-                        .filter(warning -> RestoreWarning.tableOf(warning)
-                                .filter(table -> !seenTables.contains(table))
-                                .isPresent())
-                        .forEach(found::add);
-                result.objects("tables").stream()
-                        .filter(table -> table.optionalString("error").isEmpty())
-                        .forEach(table -> seenTables.add(table.string("name")));
+                BackupResult result = BackupResult.read(job.result()).orElseThrow();
+                for (BackupWarning warning : result.warnings()) {
+                    if (warning.table().isPresent()
+                            && !seenTables.contains(warning.table().get())) {
+                        found.add(warning.text());
+                    }
+                }
+                result.tables().listed().stream()
+                        .filter(table -> table.error().isEmpty())
+                        .forEach(table -> seenTables.add(table.name().value()));
                 if (BackupRequest.decode(job.payload()).tables().isEmpty()) {
                     break;
                 }
-            } catch (JsonFormatException | IllegalArgumentException e) {
+            } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
                 break; // Written by another version.
             }
         }

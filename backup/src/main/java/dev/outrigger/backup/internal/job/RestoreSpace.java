@@ -4,7 +4,8 @@ import static dev.outrigger.backup.internal.repository.context.ReadableUnits.siz
 
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.host.RestoreWarning;
+import dev.outrigger.backup.internal.host.BackupWarning;
+import dev.outrigger.backup.internal.host.BackupWarning.Kind;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskId;
@@ -33,30 +34,32 @@ final class RestoreSpace {
      * restores to the front, because the record of a job has room for only some.
      */
     BackupOutcome addWarning(BackupOutcome outcome) {
-        List<String> all = new ArrayList<>(outcome.warnings());
+        List<BackupWarning> all = new ArrayList<>(outcome.warnings());
         findShortage(outcome).ifPresent(warning -> {
-            LOG.info("Backup {}: {}", outcome.id(), warning);
+            LOG.info("Backup {}: {}", outcome.id(), warning.text());
             all.add(0, warning);
         });
-        Stream<String> first = all.stream()
-                .filter(warning -> RestoreWarning.tableOf(warning).isPresent())
-                .limit(RestoreOutlook.MAX_SHOWN);
-        List<String> warnings = Stream.concat(first, all.stream()).distinct().toList();
+        Stream<BackupWarning> first =
+                all.stream().filter(warning -> warning.kind() != Kind.OTHER).limit(RestoreOutlook.MAX_SHOWN);
+        List<BackupWarning> warnings =
+                Stream.concat(first, all.stream()).distinct().toList();
         return new BackupOutcome(outcome.id(), outcome.tables(), warnings, outcome.lockedUntil(), outcome.increment());
     }
 
-    private Optional<String> findShortage(BackupOutcome outcome) {
+    private Optional<BackupWarning> findShortage(BackupOutcome outcome) {
         long usable = usableBytes();
         List<ManifestTable> tables = outcome.tables().stream()
                 .filter(table -> bytesHere(table) > usable)
                 .filter(table -> outcome.warnings().stream()
-                        .noneMatch(warning -> RestoreWarning.LARGER_THAN_VOLUME.matches(table.name(), warning)))
+                        .filter(warning -> warning.kind() == Kind.LARGER_THAN_VOLUME)
+                        .noneMatch(warning ->
+                                warning.table().equals(Optional.of(table.name().value()))))
                 .toList();
         String others = tables.size() > 1 ? " " + tables.size() + " tables in all are too large." : "";
         return tables.stream()
                 .max(Comparator.comparingLong(this::bytesHere))
                 .map(
-                        table -> RestoreWarning.NO_ROOM_BESIDE.about(
+                        table -> Kind.NO_ROOM_BESIDE.about(
                                 table.name(),
                                 "a restore needs " + size(bytesHere(table))
                                         + " while the old table is still there, and node "

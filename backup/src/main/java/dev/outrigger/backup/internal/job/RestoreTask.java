@@ -3,6 +3,9 @@ package dev.outrigger.backup.internal.job;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.result.RestoreResult;
+import dev.outrigger.backup.internal.job.result.TableResults;
+import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.RestoredTable;
@@ -11,7 +14,6 @@ import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
@@ -37,9 +39,7 @@ public abstract class RestoreTask extends JobAttempt {
     protected final RestoreWarnings warnings;
 
     /** What this attempt has recorded. The task that it began with does not show it. */
-    private Optional<Ending> recorded = Optional.empty();
-
-    private record Ending(JobOutcome outcome, String document) {}
+    private Optional<RestoreResult> recorded = Optional.empty();
 
     protected RestoreTask(JobServices services, TaskControl control) {
         super(services, control);
@@ -63,7 +63,7 @@ public abstract class RestoreTask extends JobAttempt {
     /**
      * Settles all tables that are not live as failed.
      *
-     * @param reason for people
+     * @param reason the error that these tables get
      * @return the plan afterwards; empty if there is none
      */
     protected abstract Optional<RestorePlan> abort(String reason) throws IOException, TaskFailure;
@@ -106,26 +106,22 @@ public abstract class RestoreTask extends JobAttempt {
 
     /** Records the outcome, and returns it. */
     protected final TaskResult end(RestorePlan plan, List<RestoredTable> tables) throws IOException, TaskFailure {
-        JobOutcome outcome = outcome(tables);
-        String document = new String(
-                BackupJson.restore(
-                        Optional.of(control.task().id()),
-                        tables,
-                        outcome.label(),
-                        json -> warnings.write(
-                                json.field("backup_id", plan.backup().clientId())
-                                        .field("location", plan.location()))),
-                UTF_8);
-        control.save(SavedOutcome.ended(document));
-        Ending ending = new Ending(outcome, document);
-        recorded = Optional.of(ending);
+        RestoreResult result = new RestoreResult(
+                control.task().id(),
+                TableResults.ofRestore(tables, outcome(tables).label()),
+                Optional.of(new BackupReference(plan.backup(), plan.location())),
+                warnings.all());
+        control.save(SavedOutcome.ended(result.encode()));
+        recorded = Optional.of(result);
         release(plan, tables);
-        return finish(ending);
+        return finish(result);
     }
 
-    private TaskResult finish(Ending ending) throws TaskFailure {
-        services.metrics().restore().recordEnd(ending.outcome(), control.task().createdAt());
-        return result(ending.document());
+    private TaskResult finish(RestoreResult result) throws TaskFailure {
+        services.metrics()
+                .restore()
+                .recordEnd(result.tables().outcome(), control.task().createdAt());
+        return completeOrFail(result);
     }
 
     protected static JobOutcome outcome(List<RestoredTable> tables) {
@@ -172,7 +168,7 @@ public abstract class RestoreTask extends JobAttempt {
     private Optional<TaskResult> settle(Throwable failure) throws IOException, TaskFailure {
         boolean canceled = control.isCanceled();
         try {
-            Optional<RestorePlan> plan = abort(canceled ? "canceled" : reason(failure));
+            Optional<RestorePlan> plan = abort(canceled ? RestoredTable.CANCELED : reason(failure));
             if (plan.isEmpty()) {
                 return Optional.of(savedResult());
             }
@@ -209,25 +205,17 @@ public abstract class RestoreTask extends JobAttempt {
         if (recorded.isPresent()) {
             return finish(recorded.get());
         }
-        return result(SavedOutcome.of(control.task())
-                .document()
+        return completeOrFail(RestoreResult.read(SavedOutcome.of(control.task()).result())
                 .orElseThrow(() -> TaskFailure.terminal(
                         "The record of this restore's progress is gone or unreadable, so the job cannot continue."
                                 + " Check the tables, and request the restore again.")));
     }
 
-    private static TaskResult result(String document) throws TaskFailure {
-        TaskResult result = new TaskResult(Optional.of(document));
-        JsonObject outcome = result.object().orElseThrow();
-        if (outcome.string("status").equals(JobOutcome.FAILED.label())) {
-            throw TaskFailure.terminal(withTableError(
-                    "No table was restored",
-                    outcome.objects("tables").stream()
-                            .flatMap(table -> table.optionalString("error").stream())
-                            .findFirst()
-                            .map(error -> error.equals("canceled") ? "The restore was canceled" : error)
-                            .orElse("")));
+    private static TaskResult completeOrFail(RestoreResult result) throws TaskFailure {
+        if (result.tables().outcome() == JobOutcome.FAILED) {
+            throw TaskFailure.terminal(
+                    withTableError("No table was restored", result.firstError().orElse("")));
         }
-        return result;
+        return new TaskResult(Optional.of(new String(result.encode(), UTF_8)));
     }
 }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonReader;
@@ -10,7 +11,6 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The warnings for the result of a restore. They are saved with the job, since a later attempt cannot find what an earlier one has removed. */
@@ -28,11 +28,13 @@ public final class RestoreWarnings {
 
     private static List<String> saved(Task task) {
         try {
-            Optional<String> document = SavedOutcome.of(task).document().or(task::saved);
-            return document.map(text -> JsonReader.object(text.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES))
-                    .flatMap(json -> json.optionalStrings(FIELD))
+            return RestoreResult.read(SavedOutcome.of(task).result())
+                    .map(RestoreResult::warnings)
+                    .or(() -> task.saved()
+                            .map(text -> JsonReader.object(text.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES))
+                            .flatMap(json -> json.optionalStrings(FIELD)))
                     .orElse(List.of());
-        } catch (JsonFormatException e) {
+        } catch (JsonFormatException | IllegalArgumentException e) {
             return List.of(); // Saved by another version.
         }
     }
@@ -42,13 +44,11 @@ public final class RestoreWarnings {
         if (!warnings.contains(warning)
                 && warnings.add(
                         warnings.size() < RestorePlanner.MAX_REMOVALS ? warning : "The log has more warnings.")) {
-            control.save(new String(JsonWriter.object(this::write), UTF_8));
+            control.save(new String(JsonWriter.object(json -> json.strings(FIELD, warnings)), UTF_8));
         }
     }
 
-    void write(JsonWriter json) {
-        if (!warnings.isEmpty()) {
-            json.strings(FIELD, List.copyOf(warnings));
-        }
+    List<String> all() {
+        return List.copyOf(warnings);
     }
 }

@@ -7,6 +7,7 @@ import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
+import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
 import java.util.Optional;
 import java.util.Set;
@@ -15,11 +16,11 @@ import java.util.Set;
  * Data that a job saves in its record in addition to its result and error. Waiting requests and later attempts read it.
  *
  * @param isConflict whether the job failed because a name is in use
- * @param document the outcome of each table, if the job got that far
+ * @param result the result with the outcome of each table, if the job got that far
  */
-public record SavedOutcome(boolean isConflict, Optional<String> document) {
+public record SavedOutcome(boolean isConflict, TaskResult result) {
 
-    private static final SavedOutcome NONE = new SavedOutcome(false, Optional.empty());
+    private static final SavedOutcome NONE = new SavedOutcome(false, TaskResult.none());
     private static final String CONFLICT = "conflict";
     private static final String DOCUMENT = "outcome";
 
@@ -29,8 +30,8 @@ public record SavedOutcome(boolean isConflict, Optional<String> document) {
     }
 
     /** Returns the data of a job that has an outcome for each table. */
-    public static String ended(String document) {
-        return new String(JsonWriter.object(json -> json.encodedField(DOCUMENT, document.getBytes(UTF_8))), UTF_8);
+    static String ended(byte[] result) {
+        return new String(JsonWriter.object(json -> json.encodedField(DOCUMENT, result)), UTF_8);
     }
 
     /** Returns the data of a backup that has left its work to a new job. */
@@ -50,13 +51,19 @@ public record SavedOutcome(boolean isConflict, Optional<String> document) {
         }
     }
 
+    /** Returns the result of a job, or the one that it has saved: the queue stores a result only when a job completes. */
+    public static TaskResult resultOf(Task job) {
+        return job.result().json().isPresent() ? job.result() : of(job).result();
+    }
+
     public static SavedOutcome of(Task task) {
         try {
             return task.saved()
                     .map(saved ->
                             JsonReader.object(saved.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES, Set.of(DOCUMENT)))
                     .map(json -> new SavedOutcome(
-                            json.optionalBoolean(CONFLICT).orElse(false), json.optionalString(DOCUMENT)))
+                            json.optionalBoolean(CONFLICT).orElse(false),
+                            new TaskResult(json.optionalString(DOCUMENT))))
                     .orElse(NONE);
         } catch (JsonFormatException e) {
             return NONE; // Saved by another version.

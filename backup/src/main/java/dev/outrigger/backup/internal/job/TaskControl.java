@@ -168,12 +168,12 @@ public final class TaskControl implements JobControl {
 
     @Override
     public void phase(String name, long bytes, int shards) {
-        report(() -> progress.phase(shortenPhase(name), bytes, shards));
+        report(() -> progress.phase(WaitPhase.shorten(name), bytes, shards));
     }
 
     @Override
     public void continuePhase(String name, long moreBytes, int moreShards) {
-        report(() -> progress.continuePhase(shortenPhase(name), moreBytes, moreShards));
+        report(() -> progress.continuePhase(WaitPhase.shorten(name), moreBytes, moreShards));
     }
 
     @Override
@@ -184,11 +184,6 @@ public final class TaskControl implements JobControl {
     @Override
     public void remaining(long bytes, int shards) {
         report(() -> progress.remaining(bytes, shards));
-    }
-
-    /** Returns as much of a phase's name as fits into the progress of a task. */
-    public static String shortenPhase(String name) {
-        return WaitPhase.shorten(name);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
@@ -40,6 +41,17 @@ public final class VerifyTask extends MaintenanceTask {
     public VerifyTask(JobServices services, TaskContext task, Consumer<Location> repair) {
         super(services, task);
         this.repair = repair;
+    }
+
+    /** Reads the findings of a job from a release that did not store them at the location; empty for all other jobs. */
+    static Optional<List<VerificationResult>> readLegacyResult(Task job) {
+        return job.result()
+                .object()
+                .filter(json -> json.optionalBoolean("stored").isEmpty())
+                .map(json -> job.type().equals(TYPE_OF_ALL) ? json.objects("damaged") : List.of(json))
+                .map(backups -> backups.stream()
+                        .map(json -> VerificationResult.read(json, new BackupId(json.string("backup_id"))))
+                        .toList());
     }
 
     @Override
@@ -99,7 +111,7 @@ public final class VerifyTask extends MaintenanceTask {
         return scrub.run();
     }
 
-    /** The findings of an unreadable backup have their own remedy. */
+    /** Writes the warnings. An unreadable backup gets none, because its findings have their own remedy. */
     private static void warn(JsonWriter json, BackupRepository repository, List<VerificationResult> results) {
         List<String> warnings = new ArrayList<>();
         repository

@@ -2,6 +2,9 @@ package dev.outrigger.backup.internal.job.metrics;
 
 import dev.outrigger.backup.internal.format.manifest.Increment;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.result.BackupResult;
+import dev.outrigger.backup.internal.job.result.RestoreResult;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.FileState;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
@@ -44,10 +47,10 @@ public final class BackupMetrics {
     private final LongAdder failedRehearsals = new LongAdder();
     private final Map<Location, LocationSummary> locations = new ConcurrentHashMap<>();
 
-    /** By location. Only that of a policy has incremental backups, so there are few. */
+    /** The last incremental backup at each location. Only the location of a policy has such backups, so the map stays small. */
     private final Map<String, Increment> lastIncrements = new ConcurrentSkipListMap<>();
 
-    /** Of the last completed backup in a bucket. */
+    /** The time until which the last completed backup in a bucket is locked. */
     private volatile Optional<Instant> lockedUntil = Optional.empty();
 
     public BackupMetrics(InstantSource clock) {
@@ -78,31 +81,27 @@ public final class BackupMetrics {
 
     /** Reads the recorded jobs of earlier processes, so that the time of the last backup is known after a restart. */
     public void readHistory(Stream<Task> backups, Stream<Task> restores) {
-        backup.readHistory(backups);
-        restore.readHistory(restores);
+        backup.replay(backups, job -> {
+            BackupResult result = BackupResult.read(job.result()).orElseThrow();
+            backup.recordEarlierEnd(result.tables().outcome(), job);
+            recordResult(BackupRequest.decode(job.payload()).location(), result);
+        });
+        restore.replay(restores, job -> {
+            RestoreResult result = RestoreResult.read(job.result()).orElseThrow();
+            restore.recordEarlierEnd(result.tables().outcome(), job);
+        });
     }
 
     /** Records until when a backup is locked, and what it has added. Only completed backups count. */
-    public void recordResult(Location location, String status, Optional<Instant> until, Optional<Increment> increment) {
-        if (!status.equals(JobOutcome.COMPLETED.label())) {
+    public void recordResult(Location location, BackupResult result) {
+        if (result.tables().outcome() != JobOutcome.COMPLETED) {
             return;
         }
-        increment.ifPresent(last -> lastIncrements.put(location.toString(), last));
+        result.increment().ifPresent(last -> lastIncrements.put(location.toString(), last));
         // A directory cannot lock, so a backup there hides nothing that is known of a bucket.
         if (location instanceof S3Location) {
-            lockedUntil = until;
+            lockedUntil = result.lockedUntil();
         }
-    }
-
-    /** Records until when the completed backups of earlier processes are locked, and what they have added. */
-    public void readResults(Stream<Task> backups, Function<Task, Optional<Location>> locationOf) {
-        backup.readResults(
-                backups,
-                (job, result) -> recordResult(
-                        locationOf.apply(job).orElseThrow(),
-                        result.string("status"),
-                        result.optionalString("locked_until").map(Instant::parse),
-                        Increment.read(result)));
     }
 
     public void recordAbortedUploads(long uploads) {

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.job.metrics;
 
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
-import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
@@ -17,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Metrics of backups or of restores since the start of the process. Safe for use by many threads. */
@@ -45,24 +44,24 @@ public final class TransferMetrics {
     /** Records the end of a job. */
     public void recordEnd(JobOutcome outcome, Instant requestedAt) {
         ended.merge(outcome, 1L, Long::sum);
-        updateLast(outcome.label(), requestedAt, clock.instant());
+        updateLast(outcome, requestedAt, clock.instant());
     }
 
-    /** Reads the jobs of earlier processes, which are not counted. */
-    void readHistory(Stream<Task> jobs) {
-        readResults(jobs, (job, result) -> updateLast(result.string("status"), job.createdAt(), endOf(job)));
+    /** Records the end of a job of an earlier process, which is not counted. */
+    void recordEarlierEnd(JobOutcome outcome, Task job) {
+        updateLast(outcome, job.createdAt(), endOf(job));
     }
 
-    /** Passes on the results of jobs, in the order in which these have ended. */
-    void readResults(Stream<Task> jobs, BiConsumer<Task, JsonObject> reader) {
-        // The last one counts. A time in the future comes from a clock that was wrong once, and must not be it.
+    /** Passes on the jobs that have a result, in the order in which they have ended. */
+    void replay(Stream<Task> jobs, Consumer<Task> reader) {
+        // The last job sets the metrics. Jobs that end in the future go first, since their clock was wrong.
         Instant now = clock.instant();
         jobs.filter(job -> job.result().json().isPresent())
                 .sorted(Comparator.comparing((Task job) -> !endOf(job).isAfter(now))
                         .thenComparing(TransferMetrics::endOf))
                 .forEach(job -> {
                     try {
-                        reader.accept(job, job.result().object().orElseThrow());
+                        reader.accept(job);
                     } catch (RuntimeException e) {
                         LOG.warn("The result of {} cannot be read", job, e);
                     }
@@ -73,8 +72,8 @@ public final class TransferMetrics {
         return job.finishedAt().orElse(job.updatedAt());
     }
 
-    private void updateLast(String status, Instant requestedAt, Instant at) {
-        if (status.equals(JobOutcome.COMPLETED.label())) {
+    private void updateLast(JobOutcome outcome, Instant requestedAt, Instant at) {
+        if (outcome == JobOutcome.COMPLETED) {
             lastSuccessMillis.set(at.toEpochMilli());
             lastDurationMillis.set(Math.max(0, at.toEpochMilli() - requestedAt.toEpochMilli()));
         }
@@ -97,7 +96,7 @@ public final class TransferMetrics {
     /**
      * Returns the metric families.
      *
-     * @param prefix of the metric names, such as {@code outrigger_backup}
+     * @param prefix begins the metric names, such as {@code outrigger_backup}
      * @param what describes the jobs, such as {@code backups}
      * @param bytesHelp says which bytes they count
      */

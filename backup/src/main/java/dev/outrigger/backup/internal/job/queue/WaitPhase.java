@@ -5,13 +5,13 @@ import dev.outrigger.task.TaskProgress;
 import dev.outrigger.text.Excerpt;
 import java.util.OptionalLong;
 
-/** What a running task waits for. Its words begin the phase of the task. */
+/**
+ * What a running task waits for. Its words begin the phase of the task. They are a format and must not change: the records of jobs store
+ * them, and coordinators of other releases read them.
+ */
 public enum WaitPhase {
     NONE(""),
-
-    /** Coordinators of other versions and the status page read these words, so they must not change. */
     STORE("waits for the store"),
-
     JOB("waits for another job");
 
     private static final int MAX_PHASE = 100;
@@ -22,7 +22,7 @@ public enum WaitPhase {
         this.words = words;
     }
 
-    /** Returns what a phase says. */
+    /** Decodes the phase of a task of this node or of another member. */
     public static WaitPhase of(String phase) {
         if (phase.startsWith(STORE.words)) {
             return STORE;

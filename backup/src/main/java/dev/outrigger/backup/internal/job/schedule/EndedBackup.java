@@ -2,10 +2,11 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.SavedOutcome;
 import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.result.BackupResult;
+import dev.outrigger.backup.internal.job.result.TableResults;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
@@ -26,7 +27,7 @@ import java.util.Optional;
 /**
  * How a backup has ended, or a scheduled run that could not begin one.
  *
- * @param job on the member that ran it
+ * @param job the id of the job on the member that ran it
  * @param at when it ended
  * @param allTables whether it was a backup of all tables
  * @param error why it is not complete, for people; empty if there is nothing to add
@@ -103,7 +104,7 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
             return Optional.empty();
         }
         Optional<String> tableError =
-                job.result().json().or(() -> SavedOutcome.of(job).document()).flatMap(EndedBackup::tableError);
+                BackupResult.read(SavedOutcome.resultOf(job)).flatMap(EndedBackup::tableError);
         Kind kind = kind(job, tableError.isPresent());
         String error = switch (kind) {
             case COMPLETE, CANCELED -> "";
@@ -145,18 +146,15 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
     }
 
     /** Returns the error of the first table that is not in a backup. */
-    private static Optional<String> tableError(String outcome) {
-        List<JsonObject> failed =
-                JsonReader.object(outcome.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES).objects("tables").stream()
-                        .filter(table -> !table.string("status").equals(TableStatus.COMPLETED.label()))
-                        .toList();
+    private static Optional<String> tableError(BackupResult result) {
+        List<TableResults.Table> failed = result.tables().failed();
         return failed.stream()
                 .findFirst()
                 .map(table -> Sentences.join(
-                        "table " + table.string("name")
+                        "table " + table.name()
                                 + (failed.size() > 1 ? " and " + (failed.size() - 1) + " more were" : " was")
                                 + " not backed up",
-                        table.optionalString("error").orElse("")));
+                        table.error().orElse("")));
     }
 
     static EndedBackup read(JsonObject json) {

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.operation.create.BackupStatistic;
 import dev.outrigger.backup.internal.operation.create.ListedShard;
 import dev.outrigger.backup.internal.operation.create.ShardBackup;
 import dev.outrigger.backup.internal.operation.create.ShardWorkers;
@@ -32,7 +33,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 
 /**
@@ -45,7 +45,7 @@ public final class AssignedShardBackup {
     private final ShardBackupRequest request;
     private final BackupRepository repository;
     private final JobControl control;
-    private final LongAdder readBytes = new LongAdder();
+    private final Map<BackupStatistic, Long> statistics = BackupStatistic.zeros();
     private final List<String> explanations = new CopyOnWriteArrayList<>();
     private final ReusableShards earlier;
     private final LockFence fence;
@@ -131,7 +131,7 @@ public final class AssignedShardBackup {
         led.forEach(shard -> notLed.remove(shard.description().id()));
         archive(led, takenAt, listed);
         return new ShardBackupResult(
-                snapshot.description(), written(), List.copyOf(notLed), true, readBytes.sum(), explanations);
+                snapshot.description(), written(), List.copyOf(notLed), true, statistics, explanations);
     }
 
     /** Returns the shards that are at the location, also after a failure. */
@@ -170,8 +170,8 @@ public final class AssignedShardBackup {
             }
 
             @Override
-            public void read(long bytes) {
-                readBytes.add(bytes);
+            public void count(BackupStatistic statistic, long amount) {
+                statistics.merge(statistic, amount, Long::sum);
             }
 
             @Override

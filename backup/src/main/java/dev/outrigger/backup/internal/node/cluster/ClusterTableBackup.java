@@ -182,7 +182,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     /** Accepts shards only if the location has what the member has written. */
     @Override
     public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
-        attempt.snapshots().addRead(result.readBytes());
+        result.statistics().forEach(attempt.snapshots()::count);
         result.explanations().forEach(attempt.control()::log);
         List<Optional<StoredObject>> found = backup.find(
                 result.shards().stream().map(shard -> shard.stored().name()).toList());

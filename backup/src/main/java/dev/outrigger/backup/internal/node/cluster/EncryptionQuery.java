@@ -36,6 +36,8 @@ final class EncryptionQuery {
                             .nullable());
 
     private static final String PLACEHOLDER = "encryption-query";
+
+    /** These words are a format: they are the only way in which a member of 0.3.0 tells that it has recipients. */
     private static final String REFUSAL_OF_0_3 = "recipients: none (expected: age1";
 
     private EncryptionQuery() {}

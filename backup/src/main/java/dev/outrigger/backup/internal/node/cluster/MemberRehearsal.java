@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
+import dev.outrigger.backup.internal.operation.create.BackupStatistic;
 import dev.outrigger.backup.internal.operation.restore.BackupTable;
 import dev.outrigger.backup.internal.operation.restore.TableRehearsal;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -77,7 +78,7 @@ final class MemberRehearsal {
                     led.stream().map(MemberRehearsal::result).toList(),
                     List.copyOf(notLed),
                     opened,
-                    0,
+                    BackupStatistic.zeros(),
                     List.of());
         } catch (JobStoppedException e) {
             if (e.reason() != JobStoppedException.Reason.RESTORING) {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.operation.create.BackupStatistic;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.store.StoredObject;
@@ -12,6 +13,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,7 +23,7 @@ import java.util.Optional;
  * @param shards the written shards, in ascending order of their ids
  * @param notLed the ids of the shards that the member does not lead; other members have to write them
  * @param opened false if the shards were rehearsed, but the host cannot open them beside the live ones
- * @param readBytes what the member has read of the host's files for this request
+ * @param statistics what the member has counted for this request
  * @param explanations why the member has read shards in full, as lines for the log of the coordinator's job
  */
 public record ShardBackupResult(
@@ -29,18 +31,19 @@ public record ShardBackupResult(
         List<WrittenShard> shards,
         List<Integer> notLed,
         boolean opened,
-        long readBytes,
+        Map<BackupStatistic, Long> statistics,
         List<String> explanations) {
 
     public ShardBackupResult {
         shards = List.copyOf(shards);
         notLed = List.copyOf(notLed);
+        statistics = Map.copyOf(statistics);
         explanations = List.copyOf(explanations);
     }
 
     /** Creates a result for which none of the host's files was read. */
     public ShardBackupResult(TableDescription table, List<WrittenShard> shards, List<Integer> notLed) {
-        this(table, shards, notLed, true, 0, List.of());
+        this(table, shards, notLed, true, BackupStatistic.zeros(), List.of());
     }
 
     public void writeTo(JsonWriter json) {
@@ -52,15 +55,15 @@ public record ShardBackupResult(
                                 .field("indexes", table.indexes()))
                 .objects("shards", shards, ShardBackupResult::write)
                 .numbers("not_led", notLed)
-                .field("opened", opened)
-                .field("read_bytes", readBytes)
-                .strings("explanations", explanations);
+                .field("opened", opened);
+        BackupStatistic.write(json, statistics);
+        json.strings("explanations", explanations);
     }
 
     private static void write(JsonWriter json, WrittenShard shard) {
         Optional<ShardDescription.Range> range = shard.description().range();
         shard.entry().write(json);
-        // Not as in an archive: members of earlier releases need a number also if it is unknown.
+        // Unlike the header of an archive, this has an index and a term even if unknown: older members need them.
         json.field("version", shard.stored().version())
                 .field("range_start", range.map(ShardDescription.Range::start).orElse(null))
                 .field("range_end", range.map(ShardDescription.Range::end).orElse(null))
@@ -85,6 +88,13 @@ public record ShardBackupResult(
             List<Integer> notLed =
                     json.longValues("not_led").stream().map(Math::toIntExact).toList();
             requireEachOnce(shards, notLed, request);
+            Map<BackupStatistic, Long> statistics = BackupStatistic.read(json);
+            // A member with a release before 0.5.0 does not count, and has read everything.
+            statistics.computeIfAbsent(
+                    BackupStatistic.READ_BYTES,
+                    any -> shards.stream()
+                            .mapToLong(shard -> shard.entry().rawBytes())
+                            .sum());
             return new ShardBackupResult(
                     new TableDescription(
                             table.string("description"),
@@ -94,11 +104,7 @@ public record ShardBackupResult(
                     shards,
                     notLed,
                     json.optionalBoolean("opened").orElse(true),
-                    // A member with an earlier release has read everything.
-                    json.optionalLong("read_bytes")
-                            .orElseGet(() -> shards.stream()
-                                    .mapToLong(shard -> shard.entry().rawBytes())
-                                    .sum()),
+                    statistics,
                     json.optionalStrings("explanations").orElse(List.of()));
         } catch (JsonFormatException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("report: " + e.getMessage(), e);
@@ -129,8 +135,8 @@ public record ShardBackupResult(
     /**
      * A shard that was written.
      *
-     * @param entry for the manifest
-     * @param description of the shard in the snapshot
+     * @param entry the shard's entry in the manifest
+     * @param description describes the shard in the snapshot
      * @param stored the archive, as the store described it after the write
      * @param snapshotAt when its snapshot was begun; empty for a rehearsal, and from a member with an earlier version
      */

@@ -2,11 +2,10 @@ package dev.outrigger.backup.internal.node.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.job.BackupJson;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.SavedOutcome;
+import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
@@ -35,25 +34,7 @@ public final class BackupRoutes {
             "The store refuses the request, and a retry does not help. The response has the reason.";
     static final String NO_STORE = "The node is starting or draining, or the store does not answer.";
 
-    private static final JsonSchema TABLE = JsonSchema.object()
-            .field("name", JsonSchema.string())
-            .field("status", JsonSchema.enumOf(TableStatus.values()))
-            .field("error", JsonSchema.string().nullable());
-
-    private static final JsonSchema OUTCOME = JsonSchema.object()
-            .field("backup_id", JsonSchema.string())
-            .field("job_id", JsonSchema.string())
-            .field("tables", JsonSchema.listOf(TABLE))
-            .field("status", JsonSchema.enumOf("completed", "partial", "failed", "running"))
-            .optional("omitted", JsonSchema.integer(1, Integer.MAX_VALUE))
-            .optional("error", JsonSchema.string())
-            .optional("size_bytes", JsonSchema.integer())
-            .optional("added_bytes", JsonSchema.integer())
-            .optional("series", JsonSchema.string())
-            .optional("read_bytes", JsonSchema.integer())
-            .optional("locked_until", JsonSchema.time())
-            .optional("warnings", JsonSchema.listOf(JsonSchema.string()))
-            .named("BackupOutcome");
+    private static final JsonSchema OUTCOME = BackupResult.schema();
 
     private static final JsonSchema REQUEST = JsonSchema.object()
             .field("backup_id", JsonSchema.string())
@@ -103,7 +84,8 @@ public final class BackupRoutes {
                 job.id(),
                 wait,
                 ended -> ended(body.id(), ended),
-                () -> jobResponse.accepted(job, BackupJson.running(body.id(), job.id())));
+                () -> jobResponse.accepted(
+                        job, BackupResult.running(body.id(), job.id()).encode()));
     }
 
     private static Response ended(BackupId id, Task job) {
@@ -115,7 +97,8 @@ public final class BackupRoutes {
             throw Problem.of(409, job.lastError().orElse("The id of the backup is taken. Choose another one."))
                     .asException();
         }
-        byte[] document = outcome.document().map(text -> text.getBytes(UTF_8)).orElseGet(() -> failed(id, job));
+        byte[] document =
+                outcome.result().json().map(text -> text.getBytes(UTF_8)).orElseGet(() -> failed(id, job));
         return Response.json(500, document);
     }
 
@@ -124,6 +107,6 @@ public final class BackupRoutes {
         String error =
                 job.state() == TaskState.CANCELED ? "canceled" : job.lastError().orElse("The job has failed.");
         List<TableName> tables = BackupRequest.decode(job.payload()).tables();
-        return BackupJson.failed(id, job.id(), tables, error);
+        return BackupResult.failed(id, job.id(), tables, error).encode();
     }
 }

@@ -1,11 +1,12 @@
 package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.job.BackupJson;
 import dev.outrigger.backup.internal.job.MaintenanceService;
 import dev.outrigger.backup.internal.job.RestoreService;
+import dev.outrigger.backup.internal.job.result.TableResults;
 import dev.outrigger.backup.internal.operation.restore.DryRun;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
+import dev.outrigger.backup.internal.operation.restore.RestorePreview;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Serves {@code POST /restore} below the prefix of the admin API: validates the request, and then restores tables in the background. */
 public final class RestoreRoutes {
@@ -109,27 +111,36 @@ public final class RestoreRoutes {
             return dryRun(restore, depth.get(), checked);
         }
         RestoreService.SubmittedRestore submitted = service.submit(restore);
-        Task job = submitted.job();
-        return jobResponse.accepted(
-                job,
-                BackupJson.restore(
-                        Optional.of(job.id()),
-                        submitted.tables(),
-                        "triggered",
-                        checked.withWarnings(submitted.warnings())::writeWarnings));
+        return accepted(
+                submitted.job(),
+                TableResults.ofRestore(submitted.tables(), "triggered"),
+                checked.withWarnings(submitted.warnings())::writeWarnings);
     }
 
     private Response dryRun(RestoreRequest restore, DryRun depth, DestructiveRequest checked) throws Exception {
         RestoreService.CheckedRestore found = service.dryRun(restore, depth);
-        JsonWriter.Part warnings = checked.withWarnings(found.warnings())::writeWarnings;
+        RestorePreview preview = found.preview();
+        OptionalLong usable = preview.usableBytes();
+        Optional<Long> secondsRoundedUp =
+                found.estimate().map(time -> time.plusMillis(999).toSeconds());
+        JsonWriter.Part findings = json -> {
+            json.field("download_bytes", preview.downloadBytes())
+                    .field("restored_bytes", preview.restoredBytes())
+                    .anyField("usable_bytes", usable.isPresent() ? usable.getAsLong() : null)
+                    .anyField("estimated_seconds", secondsRoundedUp.orElse(null));
+            checked.withWarnings(found.warnings()).writeWarnings(json);
+        };
         if (depth != DryRun.DATA) {
             return Response.json(
-                    200, BackupJson.dryRun(Optional.empty(), found.preview(), found.estimate(), "checked", warnings));
+                    200, TableResults.ofDryRun(preview, "checked").encode(json -> json.nullField("job_id"), findings));
         }
         Task job = maintenance.verify(restore.backup(), restore.location());
+        return accepted(job, TableResults.ofDryRun(preview, "triggered"), findings);
+    }
+
+    private Response accepted(Task job, TableResults tables, JsonWriter.Part more) {
         return jobResponse.accepted(
-                job,
-                BackupJson.dryRun(Optional.of(job.id()), found.preview(), found.estimate(), "triggered", warnings));
+                job, tables.encode(json -> json.field("job_id", job.id().value()), more));
     }
 
     /** Refuses a list that is empty by mistake: it would replace all tables instead of some. */

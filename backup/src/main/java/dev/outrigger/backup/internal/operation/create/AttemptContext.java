@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -50,11 +51,15 @@ public record AttemptContext(
         return snapshots.writtenObjects();
     }
 
+    void warn(String text) {
+        warn(BackupWarning.of(text));
+    }
+
     /** Adds a warning to the result of the job, and logs it once. */
-    void warn(String warning) {
+    void warn(BackupWarning warning) {
         if (snapshots.addWarning(warning)) {
-            LOG.info("Backup {}: {}", request.id(), warning);
-            control.log(warning);
+            LOG.info("Backup {}: {}", request.id(), warning.text());
+            control.log(warning.text());
         }
     }
 }

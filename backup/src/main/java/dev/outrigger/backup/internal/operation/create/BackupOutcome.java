@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.Increment;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import java.time.Instant;
 import java.util.List;
@@ -13,16 +14,15 @@ import java.util.stream.Stream;
 /**
  * The outcome of a backup.
  *
- * @param id of the backup
- * @param tables in the requested order
- * @param warnings what was left out, or would prevent a restore; for people
+ * @param tables the outcome of each table, in the requested order
+ * @param warnings what was left out, or would prevent a restore
  * @param lockedUntil until when the store protects the backup, if it does
- * @param increment empty for a whole backup
+ * @param increment empty for a full backup
  */
 public record BackupOutcome(
         BackupId id,
         List<ManifestTable> tables,
-        List<String> warnings,
+        List<BackupWarning> warnings,
         Optional<Instant> lockedUntil,
         Optional<Increment> increment) {
 
@@ -39,13 +39,14 @@ public record BackupOutcome(
         return JobOutcome.of(tables, table -> table.status() == TableStatus.FAILED);
     }
 
-    /** Returns the same as clients see it. */
+    /** Returns the outcome as the field {@code status} shows it. */
     public String status() {
         return outcome().label();
     }
 
-    public BackupOutcome withWarning(String warning) {
-        return new BackupOutcome(
-                id, tables, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), lockedUntil, increment);
+    public BackupOutcome withWarning(String text) {
+        List<BackupWarning> all = Stream.concat(warnings.stream(), Stream.of(BackupWarning.of(text)))
+                .toList();
+        return new BackupOutcome(id, tables, all, lockedUntil, increment);
     }
 }

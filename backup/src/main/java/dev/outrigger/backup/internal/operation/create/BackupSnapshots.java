@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.DetachedSnapshot;
 import dev.outrigger.backup.internal.host.JobPauses;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
@@ -29,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
@@ -46,13 +46,13 @@ public final class BackupSnapshots implements AutoCloseable {
     private final WrittenObjects writtenObjects = new WrittenObjects();
     private final LockSchedule lockSchedule = new LockSchedule();
     private final ReservedNames reservedNames = new ReservedNames();
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<BackupWarning> warnings = new LinkedHashSet<>();
 
-    private final LongAdder readBytes = new LongAdder();
+    private final Map<BackupStatistic, Long> statistics = BackupStatistic.zeros();
 
     private final Set<SeriesId> joined = new LinkedHashSet<>();
 
-    /** That of all shards that were written. */
+    /** The series in which all shards so far were written. */
     private Optional<SeriesId> series = Optional.empty();
 
     /** The tables whose snapshots are of one moment, and those among them that the host could not take. */
@@ -89,14 +89,14 @@ public final class BackupSnapshots implements AutoCloseable {
         return space;
     }
 
-    /** Counts bytes that this node or a member has read of the host's files. Any thread may call this. */
-    public void addRead(long bytes) {
-        readBytes.add(bytes);
+    /** Adds work of this node or of a member to a counter. Any thread may call this. */
+    public void count(BackupStatistic statistic, long amount) {
+        statistics.merge(statistic, amount, Long::sum);
     }
 
-    /** Returns what the attempts with these snapshots have read of the host's files. */
-    public long readBytes() {
-        return readBytes.sum();
+    /** Returns the sums over all attempts with these snapshots. */
+    public Map<BackupStatistic, Long> statistics() {
+        return Map.copyOf(statistics);
     }
 
     WrittenObjects writtenObjects() {
@@ -154,9 +154,9 @@ public final class BackupSnapshots implements AutoCloseable {
             Interrupts.throwIfInterrupted(e);
             LOG.warn(
                     "The application could not take the snapshots of all tables together. Each table gets its own.", e);
-            addWarning(Sentences.join(
+            addWarning(BackupWarning.of(Sentences.join(
                     "The tables of this backup are not of one moment",
-                    TableException.explain("Their snapshots could not be taken together", e)));
+                    TableException.explain("Their snapshots could not be taken together", e))));
             return;
         }
         together.addAll(taken.keySet());
@@ -239,11 +239,11 @@ public final class BackupSnapshots implements AutoCloseable {
     }
 
     /** Remembers something that the job's result must say. Returns false if it is known. */
-    boolean addWarning(String warning) {
+    boolean addWarning(BackupWarning warning) {
         return warnings.add(warning);
     }
 
-    List<String> warnings() {
+    List<BackupWarning> warnings() {
         return List.copyOf(warnings);
     }
 

@@ -83,8 +83,8 @@ final class LocalTable implements ShardBackup.Listener {
     }
 
     @Override
-    public void read(long bytes) {
-        attempt.snapshots().addRead(bytes);
+    public void count(BackupStatistic statistic, long amount) {
+        attempt.snapshots().count(statistic, amount);
     }
 
     @Override

@@ -67,14 +67,14 @@ public final class ShardBackup {
     /** Why no further shard is read. */
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    /** Follows the archives. Called by several threads. */
+    /** Is told how the writing of the shards proceeds. Called by several threads. */
     public interface Listener {
 
         /** Receives a line that the job's log has got about why a shard is read in full. There is at most one for each reason. */
         default void explained(String line) {}
 
-        /** Receives how much is read of the host's files. */
-        void read(long bytes);
+        /** Adds to a counter in the result of the backup. */
+        void count(BackupStatistic statistic, long amount);
 
         /** Called before an archive is begun. Waits until it may be. */
         default void beforeCreate() throws Exception {}
@@ -185,7 +185,7 @@ public final class ShardBackup {
         boolean hasWorkers = isOnly && bases.isEmpty() && target.maxBytes() >= MIN_BYTES_FOR_WORKERS;
         Compression compression =
                 hasWorkers ? context.compression() : context.compression().withWorkers(0);
-        LongConsumer read = listener::read;
+        LongConsumer read = bytes -> listener.count(BackupStatistic.READ_BYTES, bytes);
         ShardArchiveWriter writer = new ShardArchiveWriter(
                 compression,
                 repository.files().recipients(),
@@ -200,7 +200,7 @@ public final class ShardBackup {
                     writeArchive(writer, target, reading);
                 }
             } catch (Exception | Error e) {
-                stop(e); // Before the next shard gets a permit.
+                stop(e); // This must happen before the next shard gets a permit.
                 throw Subtask.rethrow(e instanceof NotRead ? failure.get() : e);
             }
         }
@@ -216,7 +216,8 @@ public final class ShardBackup {
     private void writeArchive(ShardArchiveWriter writer, Target target, ShardLimits.Permit reading) throws Exception {
         ShardSkipping files = skipping(target, Optional.empty());
         listener.beforeCreate();
-        acquire(reading); // First: an unfinished file that nobody writes would look like that of a dead process.
+        // Waits before it creates the file, since a file that nobody writes looks like that of a dead process.
+        acquire(reading);
         try (ObjectSink sink = repository.createArchive(target.name(), target.maxBytes())) {
             ArchiveSummary summary = workers.compress(() -> writer.write(sink, target.header(), target.files(), files));
             reading.release();

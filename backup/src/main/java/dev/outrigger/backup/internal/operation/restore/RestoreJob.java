@@ -92,7 +92,7 @@ public final class RestoreJob {
             return plan().outcome();
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
-                abort("canceled");
+                abort(RestoredTable.CANCELED);
             }
             throw e;
         } finally {
@@ -181,7 +181,7 @@ public final class RestoreJob {
     /**
      * Settles all tables that are not live as failed, and removes their staged files. No attempt follows.
      *
-     * @param reason for people
+     * @param reason the error that these tables get
      * @return the outcome of each table, in the requested order
      * @throws UnknownTableStateException if the host cannot tell whether a staged table is in place; nothing is removed
      */

@@ -30,7 +30,7 @@ public final class RestorePlans {
     /**
      * The content of the store.
      *
-     * @param plans that are readable, in any order
+     * @param plans the readable plans, in any order
      * @param unreadable ids of documents that are not plans or cannot be parsed; they are not changed
      */
     public record Listing(List<RestorePlan> plans, List<RestoreId> unreadable) {}
@@ -117,7 +117,7 @@ public final class RestorePlans {
     /**
      * Settles all tables that are not live as failed. Live tables stay live.
      *
-     * @param reason for people
+     * @param reason the error that these tables get
      */
     public Optional<RestorePlan> abort(RestoreId restore, String reason) throws IOException {
         return update(restore, plan -> plan.aborted(reason));
@@ -125,7 +125,7 @@ public final class RestorePlans {
 
     /** Settles all tables of a canceled restore that are not live. Live tables stay live. */
     public Optional<RestorePlan> cancel(RestoreId restore) throws IOException {
-        return abort(restore, "canceled");
+        return abort(restore, RestoredTable.CANCELED);
     }
 
     /** Removes the plan of a restore whose request fails: it must not run after the next start. A failure is added to the reason. */

@@ -6,10 +6,13 @@ import java.util.Optional;
 /**
  * The outcome of one table of a restore.
  *
- * @param name of the table after the restore
+ * @param name the name that the table has after the restore
  * @param error why the table failed, for people
  */
 public record RestoredTable(TableName name, TableState state, Optional<String> error) {
+
+    /** The error of the tables of a canceled restore. Plans and results store it, so it is a format and must not change. */
+    public static final String CANCELED = "canceled";
 
     /** Returns the state as clients see it. */
     public String status() {

@@ -151,7 +151,7 @@ class TerabytesTest {
                     context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE);
             try (BackupSnapshots snapshots = new BackupSnapshots()) {
                 assertThat(attempt.run(snapshots).status()).isEqualTo("completed");
-                return snapshots.readBytes();
+                return snapshots.statistics().getOrDefault(BackupStatistic.READ_BYTES, 0L);
             }
         }
 

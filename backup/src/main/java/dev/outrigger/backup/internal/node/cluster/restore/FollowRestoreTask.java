@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.node.cluster.restore;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestoredTable;
@@ -115,7 +116,7 @@ public final class FollowRestoreTask extends RestoreTask {
         String waits = isDone || obstacles.isEmpty()
                 ? ""
                 : "waits for " + Obstacles.names(obstacles.reasons().keySet()) + "; ";
-        control.progress(TaskProgress.ofPhase(TaskControl.shortenPhase(waits + progress.phase()))
+        control.progress(TaskProgress.ofPhase(WaitPhase.shorten(waits + progress.phase()))
                 .shards(progress.done(), progress.total()));
     }
 

@@ -1,0 +1,98 @@
+package dev.outrigger.backup.internal.job.result;
+
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.operation.restore.RestorePreview;
+import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.repository.context.JobOutcome;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.TaskResult;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The fields that the results of backups and restores share: {@code tables:[{name,status,error}], status, omitted}.
+ *
+ * @param status the status of the whole job
+ * @param omitted the number of tables for which the document had no room
+ */
+public record TableResults(List<Table> listed, String status, int omitted) {
+
+    /** The result for one table. Only a dry run tells whether the restore {@code replaces} a table. */
+    public record Table(TableName name, String status, Optional<String> error, Optional<Boolean> replaces) {
+
+        Table(TableName name, String status, Optional<String> error) {
+            this(name, status, error, Optional.empty());
+        }
+
+        private static Table read(JsonObject json) {
+            return new Table(new TableName(json.string("name")), json.string("status"), json.optionalString("error"));
+        }
+
+        private void write(JsonWriter json) {
+            json.field("name", name.value()).field("status", status).field("error", error.orElse(null));
+            replaces.ifPresent(value -> json.field("replaces", value));
+        }
+    }
+
+    public static TableResults ofRestore(List<RestoredTable> tables, String status) {
+        return of(tables, status, table -> new Table(table.name(), table.status(), table.error()));
+    }
+
+    public static TableResults ofDryRun(RestorePreview preview, String status) {
+        return of(preview.tables(), status, table -> {
+            boolean replaces = preview.replaced().contains(table.name());
+            return new Table(table.name(), table.status(), table.error(), Optional.of(replaces));
+        });
+    }
+
+    static <T> TableResults of(List<T> tables, String status, Function<T, Table> result) {
+        return new TableResults(tables.stream().map(result).toList(), status, 0);
+    }
+
+    static TableResults read(JsonObject json) {
+        List<Table> listed = json.objects("tables").stream().map(Table::read).toList();
+        int omitted = (int) json.optionalLong("omitted").orElse(0);
+        return new TableResults(listed, json.string("status"), omitted);
+    }
+
+    /** Returns how the job has ended. Must not be called for a job that still runs. */
+    public JobOutcome outcome() {
+        return JobOutcome.valueOf(status.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the listed tables that have failed. */
+    public List<Table> failed() {
+        return listed.stream()
+                .filter(table -> table.status().equals(TableStatus.FAILED.label()))
+                .toList();
+    }
+
+    /**
+     * Returns a document that has these fields between others. It lists all tables if it then fits into the record of a job. Otherwise it
+     * lists some of them, failed tables first.
+     */
+    public byte[] encode(JsonWriter.Part before, JsonWriter.Part after) {
+        byte[] document = JsonWriter.object(json -> {
+            before.writeTo(json);
+            json.objects("tables", listed, (fields, table) -> table.write(fields))
+                    .field("status", status);
+            if (omitted > 0) {
+                json.field("omitted", omitted);
+            }
+            after.writeTo(json);
+        });
+        if (document.length <= TaskResult.MAX_BYTES || listed.isEmpty()) {
+            return document;
+        }
+        List<Table> half = listed.stream()
+                .sorted(Comparator.comparing(table -> table.error().isEmpty()))
+                .limit(listed.size() / 2)
+                .toList();
+        return new TableResults(half, status, omitted + listed.size() - half.size()).encode(before, after);
+    }
+}
