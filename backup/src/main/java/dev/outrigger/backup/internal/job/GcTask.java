@@ -153,9 +153,9 @@ public final class GcTask extends MaintenanceTask {
     private static void write(
             JsonWriter json, GcResult collected, List<StoreCaveat> caveats, Optional<String> warning) {
         boolean isKept = caveats.contains(StoreCaveat.KEEPS_VERSIONS);
-        json.strings("deleted", BackupJson.ids(collected.deleted()))
-                .strings("given_up", BackupJson.ids(collected.givenUp()))
-                .strings("left_alone", BackupJson.ids(collected.leftAlone()))
+        json.strings("deleted", BackupId.firstClientIds(collected.deleted()))
+                .strings("given_up", BackupId.firstClientIds(collected.givenUp()))
+                .strings("left_alone", BackupId.firstClientIds(collected.leftAlone()))
                 .field("files", collected.files())
                 .field("bytes", isKept ? 0 : collected.bytes())
                 .field("aborted_uploads", collected.abortedUploads())
@@ -174,7 +174,7 @@ public final class GcTask extends MaintenanceTask {
     private static void writeExpired(JsonWriter json, List<BackupId> expired, Optional<RetentionRule> rule) {
         json.objects(
                 "expired",
-                expired.stream().limit(BackupJson.MAX_IDS).toList(),
+                expired.stream().limit(BackupId.MAX_LISTED).toList(),
                 (fields, id) -> fields.field("backup_id", id.clientId())
                         .field("rule", rule.map(known -> known.name().value()).orElse(null)));
     }

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.RestoredTable;
 import dev.outrigger.backup.internal.operation.restore.TableState;
@@ -21,8 +22,10 @@ import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An attempt at the job of a restore whose plan is stored. A single node runs the plan in it, and the coordinator of a cluster follows the plan.
@@ -36,7 +39,7 @@ public abstract class RestoreTask extends JobAttempt {
 
     protected final RestoreId restore;
     protected final RestorePlans plans;
-    protected final RestoreWarnings warnings;
+    private final Set<String> warnings;
 
     /** What this attempt has recorded. The task that it began with does not show it. */
     private Optional<RestoreResult> recorded = Optional.empty();
@@ -45,7 +48,7 @@ public abstract class RestoreTask extends JobAttempt {
         super(services, control);
         this.restore = new RestoreId(control.task().payload());
         this.plans = services.plans();
-        this.warnings = new RestoreWarnings(control);
+        this.warnings = new LinkedHashSet<>(SavedOutcome.of(control.task()).restoreWarnings());
     }
 
     /** Records a job for a restore whose plan is stored. */
@@ -71,6 +74,14 @@ public abstract class RestoreTask extends JobAttempt {
     /** Protects the backup from deletion while this attempt runs. */
     protected final void protect(RestorePlan plan) {
         services.protection().renew(plan, control.task().id(), control);
+    }
+
+    /** Adds a warning to the result. Saves it with the job, since a later attempt cannot find what this one has removed. */
+    protected final void warn(String warning) {
+        String shown = warnings.size() < RestorePlanner.MAX_REMOVALS ? warning : "The log has more warnings.";
+        if (!warnings.contains(warning) && warnings.add(shown)) {
+            control.save(SavedOutcome.warned(warnings));
+        }
     }
 
     /** Postpones the job for a backup that was requested before it. If the job may not wait any more, fails its tables and returns. */
@@ -110,7 +121,7 @@ public abstract class RestoreTask extends JobAttempt {
                 control.task().id(),
                 TableResults.ofRestore(tables, outcome(tables).label()),
                 Optional.of(new BackupReference(plan.backup(), plan.location())),
-                warnings.all());
+                List.copyOf(warnings));
         control.save(SavedOutcome.ended(result.encode()));
         recorded = Optional.of(result);
         release(plan, tables);

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
@@ -9,6 +10,7 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,12 +19,14 @@ import java.util.Set;
  *
  * @param isConflict whether the job failed because a name is in use
  * @param result the result with the outcome of each table, if the job got that far
+ * @param warnings the warnings of a restore that has no result yet
  */
-public record SavedOutcome(boolean isConflict, TaskResult result) {
+public record SavedOutcome(boolean isConflict, TaskResult result, List<String> warnings) {
 
-    private static final SavedOutcome NONE = new SavedOutcome(false, TaskResult.none());
+    private static final SavedOutcome NONE = new SavedOutcome(false, TaskResult.none(), List.of());
     private static final String CONFLICT = "conflict";
     private static final String DOCUMENT = "outcome";
+    private static final String WARNINGS = "warnings";
 
     /** Returns the data of a job that failed because a name is in use. */
     static String conflict() {
@@ -32,6 +36,11 @@ public record SavedOutcome(boolean isConflict, TaskResult result) {
     /** Returns the data of a job that has an outcome for each table. */
     static String ended(byte[] result) {
         return new String(JsonWriter.object(json -> json.encodedField(DOCUMENT, result)), UTF_8);
+    }
+
+    /** Returns the data of a running restore that has warnings. */
+    static String warned(Set<String> warnings) {
+        return new String(JsonWriter.object(json -> json.strings(WARNINGS, warnings)), UTF_8);
     }
 
     /** Returns the data of a backup that has left its work to a new job. */
@@ -63,10 +72,20 @@ public record SavedOutcome(boolean isConflict, TaskResult result) {
                             JsonReader.object(saved.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES, Set.of(DOCUMENT)))
                     .map(json -> new SavedOutcome(
                             json.optionalBoolean(CONFLICT).orElse(false),
-                            new TaskResult(json.optionalString(DOCUMENT))))
+                            new TaskResult(json.optionalString(DOCUMENT)),
+                            json.optionalStrings(WARNINGS).orElse(List.of())))
                     .orElse(NONE);
         } catch (JsonFormatException e) {
             return NONE; // Saved by another version.
+        }
+    }
+
+    /** Returns the warnings of the earlier attempts of a restore. */
+    List<String> restoreWarnings() {
+        try {
+            return RestoreResult.read(result).map(RestoreResult::warnings).orElse(warnings);
+        } catch (JsonFormatException | IllegalArgumentException e) {
+            return List.of(); // Saved by another version.
         }
     }
 }

@@ -151,7 +151,7 @@ public final class VerifyTask extends MaintenanceTask {
             json.field("hashed_backups", result.hashed());
         }
         if (!result.archived().isEmpty()) {
-            json.strings("archived", BackupJson.ids(result.archived()))
+            json.strings("archived", BackupId.firstClientIds(result.archived()))
                     .field("archived_backups", result.archived().size());
         }
     }

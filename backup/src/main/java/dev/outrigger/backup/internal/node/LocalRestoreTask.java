@@ -27,7 +27,7 @@ final class LocalRestoreTask extends RestoreTask {
 
     LocalRestoreTask(JobServices services, TaskContext task) {
         super(services, new TaskControl(task, new Transfers(services)));
-        this.job = new RestoreJob(services.restore(), restore, services.repositories(), warnings::add);
+        this.job = new RestoreJob(services.restore(), restore, services.repositories(), this::warn);
         control.retryDuring(services.outages());
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.format.names;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -18,6 +19,9 @@ public record BackupId(String value) implements Comparable<BackupId> {
 
     /** How many backups can have the same id of a client, one after another. */
     public static final int MAX_USES = 999;
+
+    /** How many ids a list in JSON has at most, because the result of a job has a maximum size. */
+    public static final int MAX_LISTED = 500;
 
     /** How the id of each scheduled backup begins. */
     public static final String SCHEDULED_PREFIX = "auto-";
@@ -39,6 +43,11 @@ public record BackupId(String value) implements Comparable<BackupId> {
             throw malformed(value);
         }
         return new BackupId(value);
+    }
+
+    /** Returns the first {@link #MAX_LISTED} ids as clients know them. */
+    public static List<String> firstClientIds(List<BackupId> ids) {
+        return ids.stream().limit(MAX_LISTED).map(id -> id.clientId()).toList();
     }
 
     private static IllegalArgumentException malformed(String value) {

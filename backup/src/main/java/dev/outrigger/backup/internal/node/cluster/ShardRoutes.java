@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import dev.outrigger.backup.internal.job.BackupJson;
 import dev.outrigger.backup.internal.node.http.BackupRequestBody;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.ErrorMapping;
@@ -93,6 +92,6 @@ final class ShardRoutes {
                 .operation("backup " + shardRequest.backup() + " of " + shardRequest.table())
                 .backend(shardRequest.location());
         Task job = shardHandler.submit(shardRequest);
-        return jobResponse.accepted(job, BackupJson.job(shardRequest.backup(), job.id(), "running"));
+        return jobResponse.accepted(job, shardRequest.backup(), "running", json -> {});
     }
 }

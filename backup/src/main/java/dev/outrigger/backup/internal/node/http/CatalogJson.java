@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.job.BackupJson;
 import dev.outrigger.backup.internal.job.MaintenanceService;
 import dev.outrigger.backup.internal.job.RehearsalTask;
 import dev.outrigger.backup.internal.job.schedule.EndedBackup;
@@ -161,7 +160,7 @@ final class CatalogJson {
     static byte[] dropped(TableName table, WriterName writer, List<BackupId> copies) {
         return JsonWriter.object(json -> json.field("table", table.value())
                 .field("writer", writer.value())
-                .strings("backups", BackupJson.ids(copies))
+                .strings("backups", BackupId.firstClientIds(copies))
                 .field("retention", "retention rules may delete the copies of the table in these backups"));
     }
 }

@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.node.http;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.job.BackupJson;
 import dev.outrigger.backup.internal.job.MaintenanceService;
 import dev.outrigger.backup.internal.job.RehearsalTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
@@ -315,7 +314,7 @@ public final class CatalogRoutes {
         jobResponse.requireAccepting();
         request.notes().operation(type + " " + id).backend(location.toString());
         Task submitted = job.submit(id, location);
-        return jobResponse.accepted(submitted, BackupJson.job(id, submitted.id(), "running"));
+        return jobResponse.accepted(submitted, id, "running", json -> {});
     }
 
     private Response delete(Request request) throws IOException, RejectedRequestException {
@@ -330,8 +329,7 @@ public final class CatalogRoutes {
         Task job = unfinished
                 ? maintenance.deleteUnfinished(id, location, dryRun)
                 : maintenance.delete(id, location, last, dryRun);
-        return jobResponse.accepted(
-                job, BackupJson.job(id, job.id(), dryRun ? "running" : "deleting", checked::writeWarnings));
+        return jobResponse.accepted(job, id, dryRun ? "running" : "deleting", checked::writeWarnings);
     }
 
     private Response forgetRestore(Request request) throws IOException, RejectedRequestException {

@@ -1,10 +1,12 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
@@ -65,6 +67,14 @@ public final class JobResponse {
     /** Returns a response with status 202 and the path of the job. */
     public Response accepted(Task job, byte[] document) {
         return Response.json(202, document).withHeader("Location", sidecar.adminPath("/jobs/" + job.id()));
+    }
+
+    /** Returns a response with status 202 for a job that works on one backup: {@code {backup_id, job_id, status}} and further fields. */
+    public Response accepted(Task job, BackupId id, String status, JsonWriter.Part more) {
+        byte[] document = JsonWriter.object(json -> more.writeTo(json.field("backup_id", id.clientId())
+                .field("job_id", job.id().value())
+                .field("status", status)));
+        return accepted(job, document);
     }
 
     /**
