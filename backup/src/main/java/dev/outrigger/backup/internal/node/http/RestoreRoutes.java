@@ -36,10 +36,11 @@ public final class RestoreRoutes {
             .field("error", JsonSchema.string().nullable())
             .optional("replaces", JsonSchema.bool());
 
-    private static final JsonSchema OUTCOME = JsonSchema.object()
+    static final JsonSchema OUTCOME = JsonSchema.object()
             .field("job_id", JsonSchema.string().nullable())
             .field("tables", JsonSchema.listOf(TABLE))
             .field("status", JsonSchema.enumOf("triggered", "checked"))
+            .optional("omitted", JsonSchema.integer(1, Integer.MAX_VALUE))
             .optional("download_bytes", JsonSchema.integer())
             .optional("restored_bytes", JsonSchema.integer())
             .optional("usable_bytes", JsonSchema.integer().nullable())
