@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
@@ -32,8 +32,6 @@ public final class LocationCheck implements HealthCheck {
     /** Enough for a directory, and well below the timeout of the check. The next call has the result of a slower trial. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-
     private final List<LocationTrial> trials;
     private final BooleanSupplier started;
 
@@ -58,16 +56,16 @@ public final class LocationCheck implements HealthCheck {
     }
 
     @Override
-    public HealthResult check() throws InterruptedException {
+    public HealthResult check() {
         if (started.getAsBoolean()) {
             trials.forEach(LocationTrial::startIfDue);
         }
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        BackgroundCall.join(calls(), PATIENCE);
         List<String> failures = new ArrayList<>();
         Set<String> actions = new LinkedHashSet<>();
         List<String> notes = new ArrayList<>();
         for (LocationTrial trial : trials) {
-            Optional<LocationTrial.Finding> finding = trial.finding(deadline);
+            Optional<LocationTrial.Finding> finding = trial.finding();
             if (finding.isEmpty()) {
                 notes.add(trial.location() + " is not tried yet.");
                 continue;
@@ -96,11 +94,13 @@ public final class LocationCheck implements HealthCheck {
      * @param closeStores ends requests that hang
      */
     public void close(Runnable closeStores) {
-        List<Thread> threads =
-                trials.stream().flatMap(trial -> trial.close().stream()).toList();
-        Interrupts.join(threads, PATIENCE);
-        threads.forEach(Thread::interrupt);
-        closeStores.run();
-        Interrupts.join(threads, CLOSE_TIMEOUT);
+        calls().forEach(BackgroundCall::close);
+        BackgroundCall.join(calls(), PATIENCE);
+        calls().forEach(BackgroundCall::cancel);
+        BackgroundCall.joinClosed(calls(), closeStores);
+    }
+
+    private List<? extends BackgroundCall<?>> calls() {
+        return trials.stream().map(LocationTrial::call).toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -17,13 +18,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Tries one location again and again, each time on a new thread, since a disk or a store may hang. Safe for use by many threads.
+ * Tries one location again and again in the background, since a disk or a store may hang. Safe for use by many threads.
  *
  * <p>The first trial writes, and so does each one after a failure of a trial, a backup or a request. All others only read.
  */
@@ -54,18 +54,16 @@ final class LocationTrial {
     private final Repositories repositories;
     private final BackupHistory history;
     private final LongSupplier nanoTime;
+    private final BackgroundCall<Optional<Finding>> call =
+            new BackgroundCall<>("outrigger-backup-location", Optional.empty());
 
     // Guarded by this.
-    private Optional<Thread> running = Optional.empty();
-    private Optional<Finding> last = Optional.empty();
     private long changedAt;
     private Optional<BackupHistory.Write> knownWrite = Optional.empty();
     private boolean requestFailed;
 
     /** Whether a failed request was the reason for the latest trial. */
     private boolean afterRequest;
-
-    private boolean closed;
 
     /**
      * The result of a trial.
@@ -108,15 +106,20 @@ final class LocationTrial {
         return onlyRead;
     }
 
+    BackgroundCall<Optional<Finding>> call() {
+        return call;
+    }
+
     synchronized void requestFailed() {
         requestFailed = true;
     }
 
     /** Starts a trial if one is due. A backup or a request that contradicts the last trial makes the next one due. */
     synchronized void startIfDue() {
-        if (closed || running.isPresent()) {
+        if (call.isRunning()) {
             return;
         }
+        Optional<Finding> last = call.latest();
         Optional<BackupHistory.Write> write = history.latestWrite(location);
         boolean failed = last.flatMap(Finding::failure).isPresent();
         // A client may repeat a request that fails for a reason of its own, such as a forbidden prefix.
@@ -129,10 +132,7 @@ final class LocationTrial {
             Depth depth = onlyRead
                     ? Depth.READ
                     : last.isEmpty() ? Depth.FIRST_WRITE : failed || contradicts ? Depth.WRITE : Depth.READ;
-            Thread thread = new Thread(() -> end(run(depth)), "outrigger-backup-location");
-            thread.setDaemon(true);
-            thread.start();
-            running = Optional.of(thread);
+            call.tryStart(() -> Optional.of(end(run(depth))));
             requestFailed = false;
             afterRequest = byRequest;
             changedAt = nanoTime.getAsLong();
@@ -224,28 +224,22 @@ final class LocationTrial {
                 : store.reason();
     }
 
-    private synchronized boolean isNews(Finding finding) {
-        return !closed && !last.equals(Optional.of(finding));
+    private boolean isNews(Finding finding) {
+        return !call.isClosed() && !call.latest().equals(Optional.of(finding));
     }
 
-    private synchronized void end(Finding finding) {
+    private synchronized Finding end(Finding finding) {
         if (isNews(finding)) {
             finding.warnings().forEach(warning -> LOG.warn("Backups at {}: {}", location, warning));
         }
-        last = Optional.of(finding);
-        running = Optional.empty();
         changedAt = nanoTime.getAsLong();
-        notifyAll();
+        return finding;
     }
 
-    /** Returns the latest result; empty during the first trial. Waits for a running trial until a time of {@link System#nanoTime}. */
-    synchronized Optional<Finding> finding(long deadline) throws InterruptedException {
-        for (long left = deadline - System.nanoTime();
-                running.isPresent() && left > 0;
-                left = deadline - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-        }
-        if (running.isPresent()
+    /** Returns the latest result, or a failure if the running trial hangs. Empty during the first trial. */
+    synchronized Optional<Finding> finding() {
+        Optional<Finding> last = call.latest();
+        if (call.isRunning()
                 && hasLasted(MAX_DURATION)
                 && last.flatMap(Finding::failure).isEmpty()) {
             return Optional.of(Finding.failed(
@@ -255,11 +249,5 @@ final class LocationTrial {
                             : "Check s3-endpoint, that the store is running, and that no firewall drops the traffic."));
         }
         return last;
-    }
-
-    /** Starts no more trials. Returns the thread of the running one. */
-    synchronized Optional<Thread> close() {
-        closed = true;
-        return running;
     }
 }

@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementNote;
 import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -25,11 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
@@ -59,7 +56,7 @@ public final class BackupOverview {
     private final RecentListings recent;
 
     /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
-    private final Map<Query, CompletableFuture<Listing>> running = new ConcurrentHashMap<>();
+    private final Map<Query, BackgroundCall<Optional<Listing>>> running = new ConcurrentHashMap<>();
 
     private final Map<Location, Answer> lastAnswers = new ConcurrentHashMap<>();
 
@@ -170,19 +167,21 @@ public final class BackupOverview {
 
     /** Lists the newest backups of each location. */
     private List<Listing> listEach(int limit, boolean cached, long deadline) throws IOException {
-        Map<Location, CompletableFuture<Listing>> answers = new LinkedHashMap<>();
+        Map<Location, BackgroundCall<Optional<Listing>>> calls = new LinkedHashMap<>();
         for (Location location : locations.get()) {
-            answers.put(
-                    location,
-                    running.computeIfAbsent(
-                            new Query(location, limit, cached),
-                            query -> CompletableFuture.supplyAsync(() -> answer(query), threads)));
+            calls.put(location, running.computeIfAbsent(new Query(location, limit, cached), this::start));
         }
         List<Listing> listings = new ArrayList<>();
-        for (Map.Entry<Location, CompletableFuture<Listing>> answer : answers.entrySet()) {
-            listings.add(await(answer.getKey(), answer.getValue(), deadline));
+        for (Map.Entry<Location, BackgroundCall<Optional<Listing>>> call : calls.entrySet()) {
+            listings.add(call.getValue().await(deadline).orElseGet(() -> last(call.getKey())));
         }
         return listings;
+    }
+
+    private BackgroundCall<Optional<Listing>> start(Query query) {
+        BackgroundCall<Optional<Listing>> call = new BackgroundCall<>(threads, Optional.empty());
+        call.tryStart(() -> Optional.of(answer(query)));
+        return call;
     }
 
     private Listing answer(Query query) {
@@ -207,20 +206,8 @@ public final class BackupOverview {
                 LOG.warn("The backups at {} cannot be listed", location, e);
             }
             return new Listing(location, Optional.of(Repositories.describe(e)), Optional.empty());
-        } catch (RejectedRequestException e) { // A job of the past, at a location that is not allowed any more.
+        } catch (RejectedRequestException e) { // An old job has used a location that is no longer allowed.
             return new Listing(location, Optional.ofNullable(e.getMessage()), Optional.empty());
-        }
-    }
-
-    private Listing await(Location location, CompletableFuture<Listing> answer, long deadline) throws IOException {
-        try {
-            return answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            return last(location);
-        } catch (InterruptedException e) {
-            throw Interrupts.toIoException(e);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("unexpected failure", e);
         }
     }
 

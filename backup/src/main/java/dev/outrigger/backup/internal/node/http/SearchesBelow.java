@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -10,11 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /** Limits how long and how often a node searches below locations whose list is empty. Safe for use by many threads. */
@@ -27,7 +23,7 @@ final class SearchesBelow {
     /** A search can cost hundreds of requests. */
     private static final Duration REUSE = Duration.ofMinutes(1);
 
-    /** For the status page, which can be open for weeks. */
+    /** The status page accepts older results, since it can be open for weeks. */
     private static final Duration CACHED_REUSE = Duration.ofMinutes(10);
 
     private final Repositories repositories;
@@ -37,8 +33,7 @@ final class SearchesBelow {
     /** Guarded by this. */
     private final Map<Location, Search> latest = new HashMap<>();
 
-    /** @param before the result that counts while this search runs */
-    private record Search(CompletableFuture<BackupsBelow> result, long begunAt, BackupsBelow before) {}
+    private record Search(BackgroundCall<BackupsBelow> call, long begunAt) {}
 
     SearchesBelow(Repositories repositories, LongSupplier nanoTime, Executor threads) {
         this.repositories = repositories;
@@ -65,38 +60,22 @@ final class SearchesBelow {
      */
     BackupsBelow recent(List<Location> locations, boolean cached, long deadline) throws IOException {
         BackupsBelow all = BackupsBelow.NONE;
-        for (Search search : locations.stream()
+        for (BackgroundCall<BackupsBelow> search : locations.stream()
                 .map(location -> startIfDue(location, cached ? CACHED_REUSE : REUSE))
                 .toList()) {
-            all = all.plus(await(search, deadline));
+            all = all.plus(search.await(deadline));
         }
         return all;
     }
 
-    private synchronized Search startIfDue(Location location, Duration reuse) {
+    private synchronized BackgroundCall<BackupsBelow> startIfDue(Location location, Duration reuse) {
         Search last = latest.get(location);
-        if (last != null && (!last.result().isDone() || nanoTime.getAsLong() - last.begunAt() < reuse.toNanos())) {
-            return last;
+        BackgroundCall<BackupsBelow> call =
+                last == null ? new BackgroundCall<>(threads, BackupsBelow.UNKNOWN) : last.call();
+        boolean isDue = last == null || nanoTime.getAsLong() - last.begunAt() >= reuse.toNanos();
+        if (isDue && call.tryStart(() -> now(location))) {
+            latest.put(location, new Search(call, nanoTime.getAsLong()));
         }
-        Search next = new Search(
-                CompletableFuture.supplyAsync(() -> now(location), threads),
-                nanoTime.getAsLong(),
-                last == null || last.result().isCompletedExceptionally()
-                        ? BackupsBelow.UNKNOWN
-                        : last.result().join());
-        latest.put(location, next);
-        return next;
-    }
-
-    private static BackupsBelow await(Search search, long deadline) throws IOException {
-        try {
-            return search.result().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            return search.before();
-        } catch (InterruptedException e) {
-            throw Interrupts.toIoException(e);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("unexpected failure", e);
-        }
+        return call;
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -7,13 +8,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /**
- * Notices that the host has none of the tables of this writer's backups. If the state directory is lost too, the note of the replacement
+ * Notices that the host has none of the tables of this writer's backups. If the state directory is lost too, the replacement notice
  * tells more. Asks the host on a thread of its own, since it may hang. Safe for use by many threads.
  */
 final class LostTables {
@@ -21,12 +21,10 @@ final class LostTables {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final Callable<List<TableName>> host;
-    private volatile boolean lost;
+    private final BackgroundCall<Boolean> call = new BackgroundCall<>("outrigger-backup-upkeep", false);
 
     // Guarded by this.
-    private Optional<Thread> running = Optional.empty();
     private boolean due;
-    private boolean closed;
     private final Map<Location, Set<TableName>> backedUp = new HashMap<>();
 
     /** @param host returns the tables that a backup would have now */
@@ -42,36 +40,29 @@ final class LostTables {
 
     /** While the tables are missing, each call asks again: the host may be loading them, or a restore may bring them back. */
     synchronized void askIfDue() {
-        if ((due || lost) && !closed && running().isEmpty()) {
+        if ((due || areLost()) && !call.isRunning()) {
             Set<TableName> expected =
                     backedUp.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
-            Thread thread = new Thread(() -> ask(expected), "outrigger-backup-upkeep");
-            thread.setDaemon(true);
-            thread.start();
-            running = Optional.of(thread);
+            call.tryStart(() -> ask(expected));
             due = false;
         }
     }
 
-    private void ask(Set<TableName> expected) {
+    private boolean ask(Set<TableName> expected) {
         try {
-            lost = !expected.isEmpty() && Collections.disjoint(expected, host.call());
+            return !expected.isEmpty() && Collections.disjoint(expected, host.call());
         } catch (Exception | Error e) {
             LOG.debug("The host cannot list its tables now", e); // The next backup reports it.
+            return areLost();
         }
     }
 
     /** Does not block. */
     boolean areLost() {
-        return lost;
+        return call.latest();
     }
 
-    synchronized Optional<Thread> running() {
-        return running.filter(Thread::isAlive);
-    }
-
-    /** Asks no more. A running call is not interrupted, since that would close files of the host. */
-    synchronized void close() {
-        closed = true;
+    BackgroundCall<?> call() {
+        return call;
     }
 }

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.job.GcTask;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.MaintenanceRequest;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Repeats the {@link Survey} of one location, each time on a new thread, since a disk or a store may hang. While the location fails, the last
+ * Repeats the {@link Survey} of one location in the background, since a disk or a store may hang. While the location fails, the last
  * result stays. Safe for use by many threads.
  */
 final class SurveyedLocation {
@@ -32,15 +33,14 @@ final class SurveyedLocation {
     private final Location location;
     private final JobServices services;
     private final LostTables lostTables;
+    private final BackgroundCall<Optional<List<Stoppage>>> call =
+            new BackgroundCall<>("outrigger-backup-upkeep", Optional.empty());
 
     // Guarded by this.
-    private Optional<Thread> running = Optional.empty();
-    private Optional<List<Stoppage>> last = Optional.empty();
     private long surveyedChanges = -1;
     private long surveyedRecords;
     private long dueAt;
     private long readAllAt;
-    private boolean closed;
 
     SurveyedLocation(Location location, JobServices services, LostTables lostTables) {
         this.location = location;
@@ -55,15 +55,11 @@ final class SurveyedLocation {
     synchronized void startIfDue() {
         long changes = services.metrics().at(location).changes();
         boolean isDue = changes != surveyedChanges || services.nanoTime().getAsLong() - dueAt >= 0;
-        // A new change record waits neither for a collection nor for the end of its backup, which may be that of
-        // another member.
+        // A new change record is surveyed at once, even while a cleanup or the backup that wrote it still runs.
         long records = services.repositories().writtenChanges();
-        if (!closed && running.isEmpty() && (records != surveyedRecords || (isDue && !isCollected()))) {
+        if (!call.isRunning() && (records != surveyedRecords || (isDue && !isCollected()))) {
             forgetOldManifests();
-            Thread thread = new Thread(this::survey, "outrigger-backup-upkeep");
-            thread.setDaemon(true);
-            thread.start();
-            running = Optional.of(thread);
+            call.tryStart(this::survey);
             surveyedChanges = changes;
             surveyedRecords = records;
         }
@@ -72,13 +68,13 @@ final class SurveyedLocation {
     /** A survey follows each job, so it reads only new manifests. But one can become unreadable without a new version. */
     private synchronized void forgetOldManifests() {
         long now = services.nanoTime().getAsLong();
-        if (last.isEmpty() || now - readAllAt >= INTERVAL.toNanos()) {
+        if (stoppages().isEmpty() || now - readAllAt >= INTERVAL.toNanos()) {
             services.metrics().at(location).ownBackups().forget();
             readAllAt = now;
         }
     }
 
-    /** A collection has the same manifests in memory, and makes another survey due. */
+    /** A survey waits for a running cleanup, which has the same manifests in memory and makes another survey due. */
     private boolean isCollected() {
         return services.queue()
                 .tasks(GcTask.TYPE)
@@ -86,7 +82,7 @@ final class SurveyedLocation {
                         && MaintenanceRequest.decode(job.payload()).location().equals(location));
     }
 
-    private void survey() {
+    private Optional<List<Stoppage>> survey() {
         Optional<List<Stoppage>> found = Optional.empty();
         try (BackupRepository repository = services.repositories().open(location)) {
             Survey survey = new Survey(services, repository);
@@ -97,36 +93,30 @@ final class SurveyedLocation {
         } catch (RuntimeException | Error e) {
             LOG.warn("The upkeep of the backups at {} could not be checked", location, e);
         } finally {
-            end(found);
+            scheduleNext(found);
         }
+        return found.or(this::stoppages);
     }
 
-    private synchronized void end(Optional<List<Stoppage>> found) {
-        running = Optional.empty();
-        last = found.isPresent() ? found : last;
+    private synchronized void scheduleNext(Optional<List<Stoppage>> found) {
         Duration pause = found.map(stoppages -> stoppages.isEmpty() ? INTERVAL : INTERVAL_WHILE_STOPPED)
                 .orElse(INTERVAL_AFTER_FAILURE);
         dueAt = services.nanoTime().getAsLong() + pause.toNanos();
     }
 
     /** Returns the latest result; empty until a survey has succeeded. */
-    synchronized Optional<List<Stoppage>> stoppages() {
-        return last;
+    Optional<List<Stoppage>> stoppages() {
+        return call.latest();
     }
 
     /** Makes a survey due if the last one has found something. */
     synchronized void repeatIfStopped() {
-        if (!last.orElse(List.of()).isEmpty() || lostTables.areLost()) {
+        if (!stoppages().orElse(List.of()).isEmpty() || lostTables.areLost()) {
             surveyedChanges = -1;
         }
     }
 
-    synchronized Optional<Thread> running() {
-        return running;
-    }
-
-    /** Starts no more surveys. */
-    synchronized void close() {
-        closed = true;
+    BackgroundCall<?> call() {
+        return call;
     }
 }

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
@@ -43,8 +43,6 @@ public final class UpkeepCheck implements HealthCheck {
 
     /** With the closing sentence, this is below the length at which the action of a result is cut. */
     private static final int MAX_ACTION_CHARS = 950;
-
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final JobServices services;
     private final List<SurveyedLocation> locations;
@@ -93,7 +91,7 @@ public final class UpkeepCheck implements HealthCheck {
         if (started.getAsBoolean()) {
             locations.forEach(SurveyedLocation::startIfDue);
         }
-        Interrupts.join(threads(), PATIENCE);
+        BackgroundCall.join(surveys(), PATIENCE);
         lostTables.askIfDue();
         List<Stoppage> stoppages = new ArrayList<>();
         List<String> notes = new ArrayList<>();
@@ -159,10 +157,8 @@ public final class UpkeepCheck implements HealthCheck {
         locations.forEach(SurveyedLocation::repeatIfStopped);
     }
 
-    private List<Thread> threads() {
-        return locations.stream()
-                .flatMap(location -> location.running().stream())
-                .toList();
+    private List<? extends BackgroundCall<?>> surveys() {
+        return locations.stream().map(SurveyedLocation::call).toList();
     }
 
     /**
@@ -171,12 +167,10 @@ public final class UpkeepCheck implements HealthCheck {
      * @param closeStores ends requests that hang
      */
     public void close(Runnable closeStores) {
-        locations.forEach(SurveyedLocation::close);
-        lostTables.close();
-        List<Thread> threads = new ArrayList<>(threads());
-        threads.forEach(Thread::interrupt);
-        lostTables.running().ifPresent(threads::add);
-        closeStores.run();
-        Interrupts.join(threads, CLOSE_TIMEOUT);
+        List<BackgroundCall<?>> calls = new ArrayList<>(surveys());
+        calls.forEach(BackgroundCall::cancel);
+        lostTables.call().close();
+        calls.add(lostTables.call());
+        BackgroundCall.joinClosed(calls, closeStores);
     }
 }

@@ -5,8 +5,8 @@ import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /**
  * Looks for the backups that a replacement may need, and keeps its note up to date. A location is searched on a thread of its own, which ends
@@ -41,8 +42,6 @@ public final class ReplacementSearch {
     /** How long a backup waits for the first search at other locations than its own. */
     private static final Duration FIRST_SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-
     private final Replacement replacement;
     private final PresentData data;
     private final Catalog catalog;
@@ -50,9 +49,6 @@ public final class ReplacementSearch {
     private final Repositories repositories;
     private final List<Search> searches;
     private final AtomicReference<Optional<Doubt>> logged = new AtomicReference<>(Optional.empty());
-
-    /** Guarded by this. */
-    private boolean closed;
 
     /** Lists a page of the backups at a location. */
     @FunctionalInterface
@@ -110,7 +106,8 @@ public final class ReplacementSearch {
      * @throws IOException if the location of the backup cannot be searched now
      */
     public Optional<ReplacementNote> noteBeforeBackup(Location target) throws IOException {
-        Interrupts.join(startFirstSearches(), FIRST_SEARCH_TIMEOUT);
+        startIfDue();
+        BackgroundCall.join(calls(this::lacksResult), FIRST_SEARCH_TIMEOUT);
         for (Search search : searches) {
             if (search.location.equals(target) && lacksResult(search)) {
                 try {
@@ -124,12 +121,8 @@ public final class ReplacementSearch {
         return note();
     }
 
-    private synchronized List<Thread> startFirstSearches() {
-        startIfDue();
-        return searches.stream()
-                .filter(this::lacksResult)
-                .flatMap(search -> search.thread.stream())
-                .toList();
+    private List<BackgroundCall<Long>> calls(Predicate<Search> which) {
+        return searches.stream().filter(which).map(search -> search.call).toList();
     }
 
     private boolean lacksResult(Search search) {
@@ -139,14 +132,11 @@ public final class ReplacementSearch {
     /** Starts the searches that are due. */
     public synchronized void startIfDue() {
         for (Search search : searches) {
-            if (!closed
+            if (!search.call.isClosed()
                     && (search.hasNote() || replacement.cluster().isDue() || search.isListingDue())
-                    && search.thread.filter(Thread::isAlive).isEmpty()
-                    && now() - search.nextRun >= 0) {
-                Thread thread = new Thread(search, "outrigger-backup-search");
-                thread.setDaemon(true);
-                search.thread = Optional.of(thread);
-                thread.start();
+                    && !search.call.isRunning()
+                    && now() - search.call.latest() >= 0) {
+                search.call.tryStart(search::run);
             }
         }
     }
@@ -161,32 +151,24 @@ public final class ReplacementSearch {
      * @param closeStores ends requests that hang
      */
     public void close(Runnable closeStores) {
-        List<Thread> threads;
-        synchronized (this) {
-            closed = true;
-            threads =
-                    searches.stream().flatMap(search -> search.thread.stream()).toList();
-        }
-        threads.forEach(Thread::interrupt);
-        closeStores.run();
-        Interrupts.join(threads, CLOSE_TIMEOUT);
+        searches.forEach(search -> search.call.cancel());
+        BackgroundCall.joinClosed(calls(search -> true), closeStores);
     }
 
     /** The search at one location. Run by one thread at a time. */
-    private final class Search implements Runnable {
+    private final class Search {
 
         private final Location location;
 
-        /** Guarded by the enclosing object. */
-        private Optional<Thread> thread = Optional.empty();
+        /** Each run answers with the earliest time of the next one. */
+        private final BackgroundCall<Long> call = new BackgroundCall<>("outrigger-backup-search", now());
 
         /** Why the location may have older backups of the own writer, as the rest of a sentence about it. */
         private volatile Optional<String> doubt = Optional.of("is being searched");
 
         private volatile Optional<OlderBackups> found = Optional.empty();
 
-        private volatile long nextRun = now();
-        private volatile long listedAt = nextRun - QUIET.toNanos();
+        private volatile long listedAt = now() - QUIET.toNanos();
         private volatile long pause;
         private long backoff = POLL.toNanos();
 
@@ -209,12 +191,11 @@ public final class ReplacementSearch {
                     || now() - listedAt >= Math.max(pause, (hasNote() ? REFRESH : QUIET).toNanos());
         }
 
-        @Override
-        public void run() {
+        private long run() {
             try {
                 if (replacement.cluster().askMembers()) {
                     replacement.cluster().share();
-                    // Another member may have adopted them.
+                    // Another member may have adopted the suggested backups.
                     if (isListingDue()
                             || !replacement.toRestore().stream()
                                     .map(SuggestedBackup::backup)
@@ -232,8 +213,10 @@ public final class ReplacementSearch {
                 backoff = Math.min(2 * backoff, REFRESH.toNanos());
                 doubt = doubt.map(before -> "cannot be searched" + reason(e));
                 replacement.changed();
+            } catch (Error e) {
+                LOG.warn("The search for older backups at {} has failed", location, e);
             }
-            nextRun = now() + backoff;
+            return now() + backoff;
         }
 
         private static String reason(Throwable failure) {
@@ -250,7 +233,7 @@ public final class ReplacementSearch {
                 try {
                     replacement.review(repository, false);
                 } finally {
-                    // Also if the store refuses the hold, since the note must tell what cannot be read.
+                    // List even if the store refuses the hold, since the notice must tell what cannot be read.
                     if (state().isPresent() && !Thread.currentThread().isInterrupted()) {
                         listAll(repository);
                     }
