@@ -10,6 +10,7 @@ import static dev.outrigger.backup.TestNode.responseText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -352,7 +353,8 @@ class BackupRoutesTest {
     void anUnavailableStoreIs503() {
         failing(
                 MemoryStore.Operation.STAT,
-                new StoreException(StoreException.Kind.WAIT, "no answer", "canary: /var/secret", null));
+                new StoreException(
+                        StoreException.Kind.WAIT, new Diagnosis("no answer", ""), "canary: /var/secret", null));
         assertThat(post(backupRequest("b1")))
                 .isEqualTo(problem(503, "Because of an error, the store of backups is not available. no answer.")
                         + " Retry-After: 5");

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
@@ -125,7 +126,7 @@ class ClusterBackupTest {
             @Override
             public void before(Operation operation, String name) throws IOException {
                 failed.countDown();
-                throw new StoreException(StoreException.Kind.WAIT, "no answer", "canary", null);
+                throw new StoreException(StoreException.Kind.WAIT, new Diagnosis("no answer", ""), "canary", null);
             }
         });
         String job = jobIdOf(node("n1").post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));

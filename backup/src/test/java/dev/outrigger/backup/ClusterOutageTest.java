@@ -7,6 +7,7 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
@@ -73,7 +74,8 @@ class ClusterOutageTest {
             @Override
             public void before(Operation operation, String name) throws IOException {
                 if (name.startsWith(prefix)) {
-                    throw new StoreException(StoreException.Kind.WAIT, SILENT, "canary: /var/secret", null);
+                    throw new StoreException(
+                            StoreException.Kind.WAIT, new Diagnosis(SILENT, ""), "canary: /var/secret", null);
                 }
             }
         };

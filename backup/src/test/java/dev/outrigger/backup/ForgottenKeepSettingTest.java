@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreFaultException;
@@ -372,7 +373,8 @@ class ForgottenKeepSettingTest {
         host.node
                 .store()
                 .setHook(StoreHooks.unreadable(
-                        FIRST_RECORD.value(), new StoreFaultException("reading: Input/output error", "disk", null)));
+                        FIRST_RECORD.value(),
+                        new StoreFaultException(new Diagnosis("reading: Input/output error", ""), "disk", null)));
         requireStopped();
     }
 

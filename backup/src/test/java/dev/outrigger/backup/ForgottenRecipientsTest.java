@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
@@ -134,7 +135,9 @@ class ForgottenRecipientsTest {
 
     @Test
     void aManifestThatTheStoreNeverReturnsRefusesNothing() throws Exception {
-        node.store().setHook(StoreHooks.unreadable(MANIFEST, new StoreFaultException("bad sector", "disk", null)));
+        node.store()
+                .setHook(StoreHooks.unreadable(
+                        MANIFEST, new StoreFaultException(new Diagnosis("bad sector", ""), "disk", null)));
         restart(ForgottenRecipientsTest::forgetful);
         assertThat(node.backUp("b2")).startsWith("200 ");
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
@@ -48,7 +48,8 @@ class LocationCheckTest {
             public void before(Operation operation, String name) throws IOException {
                 operations.add(operation);
                 if (refused.contains(operation)) {
-                    throw MemoryStore.refusal("403 AccessDenied");
+                    throw new StoreException(
+                            StoreException.Kind.REFUSED, new Diagnosis("403 AccessDenied", "").asDenied(), null);
                 }
             }
         });
@@ -106,7 +107,9 @@ class LocationCheckTest {
                 @Override
                 public void before(Operation operation, String name) throws IOException {
                     throw new StoreException(
-                            StoreException.Kind.WAIT, "Cannot connect. Check it.", new ConnectException());
+                            StoreException.Kind.WAIT,
+                            new Diagnosis("Cannot connect.", "Check it."),
+                            new ConnectException());
                 }
             });
             node.clock.advance(Duration.ofMinutes(5));

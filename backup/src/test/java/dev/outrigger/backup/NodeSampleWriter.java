@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.json.JsonObject;
@@ -66,7 +67,7 @@ final class NodeSampleWriter {
                     .store()
                     .setHook(StoreHooks.unreadable(
                             "shard-0-users-monday.tar.zst",
-                            new StoreFaultException("reading: Input/output error", "disk", null)));
+                            new StoreFaultException(new Diagnosis("reading: Input/output error", ""), "disk", null)));
             host.operator.verify("monday");
         }
         host.node.store().setHook(StoreHooks.NONE);

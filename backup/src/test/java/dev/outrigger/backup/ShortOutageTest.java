@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.repository.context.Outages;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
@@ -183,7 +184,7 @@ class ShortOutageTest {
     @Test
     void aFileThatNeverReadsIsInDoubtAfterTenMinutes() {
         node.backUp("b1");
-        StoreException fault = new StoreFaultException("500 InternalError", OTHER, null);
+        StoreException fault = new StoreFaultException(new Diagnosis("500 InternalError", ""), OTHER, null);
         node.store().setHook(StoreHooks.unreadable("shard-0-users-b1.tar.zst", fault));
         String job = jobIdOf(node.post("/backups/b1/verify", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}"));
         Outage.awaitWaiting(() -> node.job(job));
@@ -203,7 +204,7 @@ class ShortOutageTest {
                 .sidecar
                 .start();
         node.await(jobIdOf(node.post("/backup?wait=0", backupRequest("b1", "\"rule\":\"default\""))), "completed");
-        StoreException fault = new StoreFaultException("500 InternalError", OTHER, null);
+        StoreException fault = new StoreFaultException(new Diagnosis("500 InternalError", ""), OTHER, null);
         node.store().setHook(new Hook() {
             @Override
             public void before(Operation operation, String name) throws IOException {

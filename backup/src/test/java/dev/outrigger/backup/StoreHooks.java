@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -39,7 +40,10 @@ final class StoreHooks {
             public void before(Operation operation, String name) throws IOException {
                 if (operation == failing && (name.endsWith(".pieces") ? PlainNames.of(name) : name).endsWith(suffix)) {
                     throw new StoreException(
-                            StoreException.Kind.WAIT, "no answer", "canary: /var/secret " + name, null);
+                            StoreException.Kind.WAIT,
+                            new Diagnosis("no answer", ""),
+                            "canary: /var/secret " + name,
+                            null);
                 }
             }
         };
@@ -62,7 +66,8 @@ final class StoreHooks {
         return new Hook() {
             @Override
             public void before(Operation operation, String name) throws IOException {
-                throw new StoreException(StoreException.Kind.WAIT, "no answer", "canary: /var/secret " + name, null);
+                throw new StoreException(
+                        StoreException.Kind.WAIT, new Diagnosis("no answer", ""), "canary: /var/secret " + name, null);
             }
         };
     }

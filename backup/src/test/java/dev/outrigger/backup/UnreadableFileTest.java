@@ -4,6 +4,7 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
@@ -48,7 +49,7 @@ class UnreadableFileTest {
     }
 
     private static StoreException badSector() {
-        return new StoreFaultException(BAD_SECTOR, "disk", null);
+        return new StoreFaultException(new Diagnosis(BAD_SECTOR, ""), "disk", null);
     }
 
     private String breakPiece() throws IOException {

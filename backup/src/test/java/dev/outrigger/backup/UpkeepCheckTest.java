@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
@@ -176,7 +177,7 @@ class UpkeepCheckTest {
             @Override
             public void before(Operation operation, String name) throws IOException {
                 if (operation == Operation.READ) {
-                    throw new StoreFaultException("Input/output error", "disk", null);
+                    throw new StoreFaultException(new Diagnosis("Input/output error", ""), "disk", null);
                 }
             }
         });
@@ -184,7 +185,8 @@ class UpkeepCheckTest {
 
         node.store()
                 .setHook(StoreHooks.unreadable(
-                        "b1-cluster-metadata.json", new StoreFaultException("bad sector", "disk", null)));
+                        "b1-cluster-metadata.json",
+                        new StoreFaultException(new Diagnosis("bad sector", ""), "disk", null)));
         operator.advance(Duration.ofMinutes(1));
 
         assertThat(check()).contains("bad sector", "which may be intact");
@@ -215,7 +217,9 @@ class UpkeepCheckTest {
         String result =
                 node.store().list("b2-cluster-damaged-", "", 1).get(0).name().value();
 
-        node.store().setHook(StoreHooks.unreadable(result, new StoreFaultException("bad sector", "disk", null)));
+        node.store()
+                .setHook(StoreHooks.unreadable(
+                        result, new StoreFaultException(new Diagnosis("bad sector", ""), "disk", null)));
         assertThat(check()).contains("Backup b2 at", "all its tables");
         node.store().replace(new ObjectName("b1-cluster-metadata.json"), new byte[1]);
         node.restart();

@@ -57,9 +57,8 @@ public final class AllowedLocations {
             if (!Files.isDirectory(root.directory())) {
                 throw new StoreException(
                         Kind.WAIT,
-                        "The directory " + root.directory()
-                                + " for backups does not exist or cannot be entered. Mount its disk, create it"
-                                + " or check its permissions: the node does not create it.");
+                        "The directory " + root.directory() + " for backups does not exist or cannot be entered.",
+                        "Mount its disk, create it or check its permissions: the node does not create it.");
             }
         }
         for (FileLocation root : fileRoots().toList()) {

@@ -15,13 +15,14 @@ public final class ArchivedObjectsException extends StoreException {
 
     /** Creates an exception for at least one object. */
     public ArchivedObjectsException(List<ObjectName> names) {
-        super(Kind.ARCHIVED, reason(firstOf(names)));
+        super(Kind.ARCHIVED, diagnose(firstOf(names)), null);
         this.allNames = join(names);
     }
 
-    private static String reason(String names) {
-        return "The store has archived files of the backup (InvalidObjectState). Thaw these with RestoreObject, and try again when that is done: "
-                + names + ".";
+    private static Diagnosis diagnose(String names) {
+        return new Diagnosis(
+                "The store has archived files of the backup (InvalidObjectState).",
+                "Thaw these with RestoreObject, and try again when that is done: " + names + ".");
     }
 
     private static String firstOf(List<ObjectName> names) {
@@ -38,7 +39,7 @@ public final class ArchivedObjectsException extends StoreException {
 
     /** Returns what {@link #describe} does, with the names of all objects. */
     public String describeAll() {
-        return reason(allNames);
+        return diagnose(allNames).text();
     }
 
     /** The log names all objects. */

@@ -9,8 +9,8 @@ public final class ChangedObjectException extends StoreException {
     public ChangedObjectException(ObjectName name) {
         super(
                 Kind.WAIT,
-                "The file " + name + " was replaced or deleted while it was read. Try again."
-                        + " If that recurs, find out what else changes files at the location.");
+                "The file " + name + " was replaced or deleted while it was read.",
+                "Try again. If that recurs, find out what else changes files at the location.");
     }
 
     @Override

@@ -9,8 +9,8 @@ public final class ConditionalPutUnsupportedException extends StoreException {
     public static final String REMEDY = "Use a store that honours If-None-Match, or set allow-unconditional-store"
             + " (or the application's code: allowUnconditionalStore). With that setting, two nodes that write the same backup id at once can damage it.";
 
-    /** Creates an exception with a reason for clients. */
-    public ConditionalPutUnsupportedException(String reason) {
-        super(Kind.REFUSED, reason);
+    /** Creates an exception with cause and remedy for clients. */
+    public ConditionalPutUnsupportedException(String cause, String remedy) {
+        super(Kind.REFUSED, cause, remedy);
     }
 }

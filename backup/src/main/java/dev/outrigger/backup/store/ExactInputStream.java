@@ -56,8 +56,9 @@ public final class ExactInputStream extends BlockInputStream {
                 throw converted;
             }
             throw new StoreFaultException(
-                    "The download of " + object.name()
-                            + " broke off. If that recurs, check the store, and any proxy in front of it.",
+                    new Diagnosis(
+                            "The download of " + object.name() + " broke off.",
+                            "If that recurs, check the store, and any proxy in front of it."),
                     object.name(),
                     e);
         }

@@ -55,7 +55,8 @@ public sealed interface Location permits FileLocation, S3Location {
         return tryParse(this + "/" + name)
                 .orElseThrow(() -> new StoreException(
                         StoreException.Kind.REFUSED,
-                        "The location " + this + " is too long to have /" + name + " below it. Use a shorter one."));
+                        "The location " + this + " is too long to have /" + name + " below it.",
+                        "Use a shorter one."));
     }
 
     /** Returns whether another location is this one or under it. Compares segments, and does not resolve links. */

@@ -10,8 +10,8 @@ public final class LostUploadException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    public LostUploadException(String reason, Location location, @Nullable Throwable cause) {
-        super(Kind.WAIT, reason, location, cause);
+    public LostUploadException(Diagnosis diagnosis, Location location, @Nullable Throwable cause) {
+        super(Kind.WAIT, diagnosis, location, cause);
     }
 
     @Override

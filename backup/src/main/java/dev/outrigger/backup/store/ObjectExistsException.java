@@ -9,8 +9,8 @@ public final class ObjectExistsException extends StoreException {
     public ObjectExistsException(ObjectName name) {
         super(
                 Kind.WAIT,
-                "The file " + name + " exists already, and was not replaced. Try again."
-                        + " If that recurs, check whether two nodes write backups with the same id there.");
+                "The file " + name + " exists already, and was not replaced.",
+                "Try again. If that recurs, check whether two nodes write backups with the same id there.");
     }
 
     @Override

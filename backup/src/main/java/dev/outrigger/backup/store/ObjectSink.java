@@ -57,7 +57,8 @@ public abstract class ObjectSink extends OutputStream {
             throw new StoreException(
                     Kind.WAIT,
                     "The file " + name + " takes no more data, since its write has "
-                            + (state == State.FAILED ? "failed" : "ended") + ". Try again.");
+                            + (state == State.FAILED ? "failed" : "ended"),
+                    "Try again.");
         }
         state = State.FAILED;
     }

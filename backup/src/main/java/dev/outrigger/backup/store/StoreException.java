@@ -11,18 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a store fails or refuses a request. This type separates failures of the store from failures of the host's data and of the
- * local disk. Each has a kind, which decides whether a job waits, and a reason that clients may read.
+ * local disk. Each has a kind, which decides whether a job waits, and a {@link Diagnosis} that clients may read.
  */
 public class StoreException extends IOException implements ExpectedFailure {
 
     private static final long serialVersionUID = 1L;
-    private static final String STORE = "the store of backups";
-
-    /** Records of jobs have these words, and earlier releases look for them, in lower case. */
-    private static final String NOT_AVAILABLE = STORE + " is not available";
-
-    /** Begins the reason if an upload waits for the node's own disk, for which the store is not to blame. */
-    public static final String NO_PARTS = "This node cannot keep parts of uploads in its state directory";
 
     /** What a failure means for the next attempt. */
     public enum Kind {
@@ -36,65 +29,63 @@ public class StoreException extends IOException implements ExpectedFailure {
         ARCHIVED
     }
 
-    private final String subject;
     private final Kind kind;
-    private final String reason;
+    private final Diagnosis diagnosis;
+    private final boolean blamesStore;
 
-    /**
-     * Creates an exception without a cause.
-     *
-     * @param reason as {@link #reason} returns it
-     */
+    /** Creates an exception with the two parts of a {@link Diagnosis}. */
+    public StoreException(Kind kind, String cause, String remedy) {
+        this(kind, new Diagnosis(cause, remedy), null);
+    }
+
+    /** Passes on a finished message, such as that of another member. */
     public StoreException(Kind kind, String reason) {
-        this(STORE, kind, reason, reason, null);
+        this(kind, reason, "");
     }
 
     /** Creates an exception whose cause only the log shows. */
-    public StoreException(Kind kind, String reason, @Nullable Throwable cause) {
-        this(STORE, kind, reason, reason, cause);
+    public StoreException(Kind kind, Diagnosis diagnosis, @Nullable Throwable cause) {
+        this(kind, diagnosis, "", cause);
     }
 
     /**
      * Creates an exception whose message, which only the log shows, begins with the place of the failure unless the reason names it.
      *
-     * @param place such as a location; may be a path of the machine
+     * @param place such as a location; may be a path of the machine, or empty
      */
-    public StoreException(Kind kind, String reason, Object place, @Nullable Throwable cause) {
-        this(STORE, kind, reason, reason.contains(place.toString()) ? reason : place + ": " + reason, cause);
+    public StoreException(Kind kind, Diagnosis diagnosis, Object place, @Nullable Throwable cause) {
+        this(kind, diagnosis, true, place, cause);
     }
 
-    private StoreException(String subject, Kind kind, String reason, String message, @Nullable Throwable cause) {
-        super(message, cause);
-        this.subject = subject;
+    private StoreException(
+            Kind kind, Diagnosis diagnosis, boolean blamesStore, Object place, @Nullable Throwable cause) {
+        super((diagnosis.text().contains(place.toString()) ? "" : place + ": ") + diagnosis.text(), cause);
         this.kind = kind;
-        this.reason = reason;
+        this.diagnosis = diagnosis;
+        this.blamesStore = blamesStore;
+    }
+
+    /** Returns a failure for which a job waits as for the store, although something else has failed, such as the node's own disk. */
+    public static StoreException outsideStore(Diagnosis diagnosis, Object place, @Nullable Throwable cause) {
+        return new StoreException(Kind.WAIT, diagnosis, false, place, cause);
     }
 
     public Kind kind() {
         return kind;
     }
 
-    /**
-     * Returns whole sentences: first one that says what has failed and why, then what to do. They have no secret, and no path of the
-     * machine but that of the location.
-     */
+    public Diagnosis diagnosis() {
+        return diagnosis;
+    }
+
+    /** Returns cause and remedy as one message. */
     public String reason() {
-        return reason;
+        return diagnosis.text();
     }
 
-    /**
-     * Returns the {@linkplain #reason reason} for clients. If a job would wait for the store, a sentence before it marks that.
-     * It promises no recovery, since a wrong address or missing credentials make a job wait too.
-     */
+    /** Returns the {@linkplain #reason reason} for clients. If a job would wait for the store, a sentence before it marks that. */
     public String describe() {
-        return kind == Kind.WAIT && subject.equals(STORE) && !reason.contains(NO_PARTS)
-                ? Sentences.join("Because of an error, " + NOT_AVAILABLE, reason)
-                : Sentences.join(reason);
-    }
-
-    /** Tells whether the error of a job {@linkplain #describe describes} a failure that can pass. */
-    public static boolean describesWait(String error) {
-        return error.contains(NOT_AVAILABLE) || error.contains(NO_PARTS);
+        return kind == Kind.WAIT && blamesStore ? StoreErrorFormat.encodeWait(reason()) : Sentences.join(reason());
     }
 
     /** Returns whether waiting does not help. */
@@ -123,7 +114,7 @@ public class StoreException extends IOException implements ExpectedFailure {
      * interrupted, else a {@code StoreException}. A failure of which nothing is known can pass.
      */
     public static IOException of(IOException e) {
-        return of(STORE, e);
+        return convert("the store of backups", true, e);
     }
 
     /**
@@ -132,6 +123,10 @@ public class StoreException extends IOException implements ExpectedFailure {
      * @param subject such as "the plan store"
      */
     public static IOException of(String subject, IOException e) {
+        return convert(subject, false, e);
+    }
+
+    private static IOException convert(String subject, boolean isStore, IOException e) {
         if (e instanceof StoreException) {
             return e;
         }
@@ -141,12 +136,13 @@ public class StoreException extends IOException implements ExpectedFailure {
             return interrupted;
         }
         if (e instanceof ExplainedException) {
-            String explained = String.valueOf(e.getMessage());
-            return new StoreException(subject, Kind.WAIT, explained, explained, e);
+            return new StoreException(Kind.WAIT, new Diagnosis(String.valueOf(e.getMessage()), ""), isStore, "", e);
         }
-        String reason = e instanceof EOFException && subject.equals(STORE)
-                ? "A download from the store of backups ended early. If that recurs, check the store, and any proxy in front of it."
-                : IoCause.of(e).explain("Cannot use " + subject);
-        return new StoreException(subject, Kind.WAIT, reason, reason, e);
+        Diagnosis diagnosis = e instanceof EOFException && isStore
+                ? new Diagnosis(
+                        "A download from the store of backups ended early.",
+                        "If that recurs, check the store, and any proxy in front of it.")
+                : Diagnosis.of("Cannot use " + subject, IoCause.of(e));
+        return new StoreException(Kind.WAIT, diagnosis, isStore, "", e);
     }
 }

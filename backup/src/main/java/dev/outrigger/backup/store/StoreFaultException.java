@@ -11,8 +11,8 @@ public final class StoreFaultException extends StoreException {
     private static final long serialVersionUID = 1L;
 
     /** @param place such as a location; only the log shows it */
-    public StoreFaultException(String reason, Object place, @Nullable Throwable cause) {
-        super(Kind.WAIT, reason, place, cause);
+    public StoreFaultException(Diagnosis diagnosis, Object place, @Nullable Throwable cause) {
+        super(Kind.WAIT, diagnosis, place, cause);
     }
 
     @Override

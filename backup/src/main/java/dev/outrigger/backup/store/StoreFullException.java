@@ -1,7 +1,5 @@
 package dev.outrigger.backup.store;
 
-import dev.outrigger.text.Sentences;
-
 /** Thrown if a store has no space left. */
 public final class StoreFullException extends StoreException {
 
@@ -15,7 +13,7 @@ public final class StoreFullException extends StoreException {
     public StoreFullException(String failure, Location location, Throwable cause) {
         super(
                 Kind.REFUSED,
-                Sentences.join(failure, remedyAt(location)),
+                new Diagnosis(failure, remedyAt(location)),
                 location instanceof FileLocation file ? file.directory() : location,
                 cause);
     }

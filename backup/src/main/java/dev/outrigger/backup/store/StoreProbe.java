@@ -70,14 +70,15 @@ public final class StoreProbe {
         if (store.read(name, 1).isEmpty()) { // Another process with the same owner may have removed it.
             throw new StoreException(
                     Kind.WAIT,
-                    "A test file is gone right after it was written. Check that no other process has the same node id,"
+                    "A test file is gone right after it was written.",
+                    "Check that no other process has the same node id,"
                             + " and that no other program deletes files at the location.");
         }
         if (!listed) {
             throw new StoreException(
                     Kind.DAMAGED,
-                    "The store does not list a test file that was just written, so backups could be overlooked."
-                            + " Use a store whose listings are up to date at once, without a cache in front of it.");
+                    "The store does not list a test file that was just written, so backups could be overlooked.",
+                    "Use a store whose listings are up to date at once, without a cache in front of it.");
         }
     }
 

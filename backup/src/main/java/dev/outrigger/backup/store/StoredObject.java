@@ -24,8 +24,8 @@ public record StoredObject(ObjectName name, long bytes, String version) {
         if (bytes != written) {
             throw new StoreException(
                     StoreException.Kind.DAMAGED,
-                    "The store has " + bytes + " bytes of the file " + name + ", but " + written
-                            + " were written. Check the store or its disk, and any proxy in front of it, and back up again.");
+                    "The store has " + bytes + " bytes of the file " + name + ", but " + written + " were written.",
+                    "Check the store or its disk, and any proxy in front of it, and back up again.");
         }
         return this;
     }

@@ -4,6 +4,7 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.MemoryStore.Step;
@@ -259,7 +260,7 @@ final class SimulatedProcess implements MemoryStore.Hook {
         operationsLeft--;
         if (failingFor > 0) {
             failingFor--;
-            throw new StoreFaultException("the status 500", object, null);
+            throw new StoreFaultException(new Diagnosis("the status 500", ""), object, null);
         }
         Optional<Fault> fault = faults.next(operation, object);
         hadFault |= fault.isPresent();
@@ -285,7 +286,7 @@ final class SimulatedProcess implements MemoryStore.Hook {
                 throw new StoreFullException(operation + " " + object, TestRepository.MEMORY, new IOException("full"));
             case SHORT_OUTAGE -> {
                 failingFor = 1 + faults.delay() / 2;
-                throw new StoreFaultException("the status 500", object, null);
+                throw new StoreFaultException(new Diagnosis("the status 500", ""), object, null);
             }
             case LOST_REPLY -> StoreFaults.runWithoutReply(step);
             case LATE_WRITE -> faults.addLateWrite(step);

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.MemoryStore.Step;
@@ -68,7 +69,7 @@ final class UnreadableFiles {
                                     if (failure != null && step < failure.untilStep()) {
                                         throw failure.refused()
                                                 ? MemoryStore.refusal("the key is disabled")
-                                                : new StoreFaultException("bad sector", name, null);
+                                                : new StoreFaultException(new Diagnosis("bad sector", ""), name, null);
                                     }
                                     return read.run();
                                 });

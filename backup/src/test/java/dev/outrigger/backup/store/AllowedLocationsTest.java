@@ -164,7 +164,7 @@ class AllowedLocationsTest {
         assertThatThrownBy(() -> resolve(root.resolve("a")))
                 .isNotInstanceOf(LocationNotAllowedException.class)
                 .hasMessageStartingWith("The directory " + root)
-                .extracting("reason")
+                .extracting(failure -> ((StoreException) failure).reason())
                 .isEqualTo("The directory " + root
                         + " for backups does not exist or cannot be entered. Mount its disk, create it"
                         + " or check its permissions: the node does not create it.");

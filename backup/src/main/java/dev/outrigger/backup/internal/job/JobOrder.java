@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
@@ -248,7 +248,7 @@ public final class JobOrder {
 
     private static boolean waitsForStore(Task job) {
         return job.state() == TaskState.PENDING
-                ? job.lastError().filter(StoreException::describesWait).isPresent()
+                ? job.lastError().filter(StoreErrorFormat::describesWait).isPresent()
                 : TaskControl.isWaiting(job.progress().phase());
     }
 

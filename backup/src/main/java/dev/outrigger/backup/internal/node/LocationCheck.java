@@ -73,8 +73,9 @@ public final class LocationCheck implements HealthCheck {
             finding.get().warnings().forEach(warning -> notes.add(trial.location() + ": " + warning));
             finding.get().failure().ifPresent(failure -> {
                 String verb = trial.isOnlyRead() ? "read" : "written";
-                failures.add(Sentences.join("No backup can be " + verb + " at " + trial.location(), failure));
-                actions.add(finding.get().action());
+                failures.add(Sentences.join("No backup can be " + verb + " at " + trial.location(), failure.cause()));
+                actions.add(
+                        failure.remedy().isEmpty() ? "Check the store or the disk of the location." : failure.remedy());
             });
         }
         HealthResult result = failures.isEmpty()

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Excerpt;
 import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -45,10 +44,6 @@ final class LocationTrial {
 
     private static final int MAX_DETAIL_CHARS = 1_000;
 
-    /** Finds the failures that a node meets if it may only read. */
-    private static final Pattern DENIAL =
-            Pattern.compile("AccessDenied(?!:)|explicitly denies|permission is denied|read-only");
-
     private final Location location;
     private final boolean onlyRead;
     private final Repositories repositories;
@@ -69,19 +64,12 @@ final class LocationTrial {
      * The result of a trial.
      *
      * @param failure why no backup can be written, or read; for clients
-     * @param action what to do about the failure
      * @param warnings what works, but costs money
      */
-    record Finding(Optional<String> failure, String action, List<String> warnings) {
+    record Finding(Optional<Diagnosis> failure, List<String> warnings) {
 
-        private static Finding failed(String failure, String action) {
-            return new Finding(Optional.of(failure), action, List.of());
-        }
-
-        /** Divides a message after its first sentence, which has the cause. The rest is the remedy. */
-        private static Finding of(String message) {
-            String[] parts = message.split("(?<=\\.) ", 2);
-            return failed(parts[0], parts.length > 1 ? parts[1] : "Check the store or the disk of the location.");
+        private static Finding failed(Diagnosis failure) {
+            return new Finding(Optional.of(failure), List.of());
         }
     }
 
@@ -154,11 +142,12 @@ final class LocationTrial {
         try {
             return tryHereOrBelow(depth);
         } catch (RejectedRequestException e) {
-            return Finding.of(String.valueOf(e.getMessage()));
+            return Finding.failed(e.diagnosis());
         } catch (IOException | RuntimeException | Error e) {
-            Finding failed = Finding.of(explain(e));
+            Diagnosis diagnosis = diagnose(e);
+            Finding failed = Finding.failed(diagnosis);
             if (isNews(failed)) {
-                logDetails(e, failed.action().contains("The log "));
+                logDetails(e, diagnosis.refersToLog());
             }
             return failed;
         }
@@ -168,7 +157,7 @@ final class LocationTrial {
     private void logDetails(Throwable failure, boolean isPromised) {
         if (isPromised || !(failure instanceof StoreException)) {
             LOG.warn("The location {} cannot be used", location, failure);
-        } else if (NEED_DETAILS.contains(IoCause.of(failure))) {
+        } else if (failure.getCause() != null && NEED_DETAILS.contains(IoCause.of(failure.getCause()))) {
             Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
                     .limit(MAX_CAUSES)
                     .reduce((outer, inner) -> inner)
@@ -199,29 +188,24 @@ final class LocationTrial {
             } else {
                 repositories.probeAgain(repository);
             }
+            Stream<StoreCaveat> caveats = onlyRead ? Stream.empty() : repository.caveats().stream();
             return new Finding(
-                    Optional.empty(),
-                    "",
-                    onlyRead
-                            ? List.of()
-                            : repository.caveats().stream()
-                                    .map(StoreCaveat::warning)
-                                    .toList());
+                    Optional.empty(), caveats.map(StoreCaveat::warning).toList());
         }
     }
 
-    private String explain(Throwable failure) {
+    private Diagnosis diagnose(Throwable failure) {
         if (!(failure instanceof StoreException store)) {
             return failure instanceof IOException io
-                    ? Repositories.describe(io)
-                    : "The test of the location has failed unexpectedly. The log has the error.";
+                    ? Repositories.diagnose(io)
+                    : new Diagnosis("The test of the location has failed unexpectedly.", "").andLogHas("the error");
         }
-        return !onlyRead && DENIAL.matcher(store.reason()).find()
-                ? Sentences.join(
-                        store.reason(),
+        Diagnosis diagnosis = store.diagnosis();
+        return !onlyRead && diagnosis.denied()
+                ? diagnosis.and(
                         "If this node can read there and should never write, list the location in the setting backup-only-read instead,"
                                 + " together with all others that it only reads")
-                : store.reason();
+                : diagnosis;
     }
 
     private boolean isNews(Finding finding) {
@@ -242,11 +226,11 @@ final class LocationTrial {
         if (call.isRunning()
                 && hasLasted(MAX_DURATION)
                 && last.flatMap(Finding::failure).isEmpty()) {
-            return Optional.of(Finding.failed(
-                    "It has not answered for " + MAX_DURATION.toSeconds() + " s.",
-                    location instanceof FileLocation
-                            ? "Check the disk or the file server."
-                            : "Check s3-endpoint, that the store is running, and that no firewall drops the traffic."));
+            String remedy = location instanceof FileLocation
+                    ? "Check the disk or the file server."
+                    : "Check s3-endpoint, that the store is running, and that no firewall drops the traffic.";
+            String cause = "It has not answered for " + MAX_DURATION.toSeconds() + " s.";
+            return Optional.of(Finding.failed(new Diagnosis(cause, remedy)));
         }
         return last;
     }

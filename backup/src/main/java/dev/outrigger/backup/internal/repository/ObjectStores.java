@@ -61,7 +61,7 @@ public final class ObjectStores implements AutoCloseable {
 
     private synchronized S3Connection connection() throws IOException {
         if (closed) {
-            throw new StoreException(Kind.WAIT, "The node is shutting down. Try again after its restart.");
+            throw new StoreException(Kind.WAIT, "The node is shutting down.", "Try again after its restart.");
         }
         if (connection.isEmpty()) {
             PartBuffers buffers = new PartBuffers(partDirectory, PartBuffers.MAX_PARTS);

@@ -110,7 +110,7 @@ final class RepeatedRequests implements RequestRepeater {
         }
         // Readers record doubt about a file for some kinds of failure. An outage must not look like one of those.
         throw isSuspect && !tries.hasFailedAlone()
-                ? new StoreException(StoreException.Kind.WAIT, failure.reason(), e)
+                ? new StoreException(StoreException.Kind.WAIT, failure.diagnosis(), e)
                 : e;
     }
 
@@ -151,8 +151,8 @@ final class RepeatedRequests implements RequestRepeater {
         if (!known.isEmpty()) {
             throw new StoreException(
                     StoreException.Kind.WAIT,
-                    "The file " + known.get(0) + " has vanished from " + location
-                            + ". Check that the disk is mounted, and that no other program deletes files there.");
+                    "The file " + known.get(0) + " has vanished from " + location,
+                    "Check that the disk is mounted, and that no other program deletes files there.");
         }
     }
 }

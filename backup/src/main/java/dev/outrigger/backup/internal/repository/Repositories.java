@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
@@ -90,15 +91,19 @@ public final class Repositories implements BackupRepository.Opener {
 
     /** Returns the error of a job whose store or disk has failed, in whole sentences with the remedy. Clients may read it. */
     public static String describe(IOException failure) {
+        return failure instanceof StoreException store && !(failure.getCause() instanceof OutOfMemoryError)
+                ? store.describe()
+                : diagnose(failure).text();
+    }
+
+    /** Returns cause and remedy of a failure that no store has explained. */
+    public static Diagnosis diagnose(IOException failure) {
         if (failure.getCause() instanceof OutOfMemoryError) {
             return ShardThreads.NO_MEMORY;
         }
-        if (failure instanceof ExplainedException) {
-            return String.valueOf(failure.getMessage());
-        }
-        return failure instanceof StoreException store
-                ? store.describe()
-                : IoCause.of(failure).explain("Cannot use the store of backups or the disk of this node");
+        return failure instanceof ExplainedException
+                ? new Diagnosis(String.valueOf(failure.getMessage()), "")
+                : Diagnosis.of("Cannot use the store of backups or the disk of this node", IoCause.of(failure));
     }
 
     /** Adds a location to the query of a request that a message advises, so that the request works as printed. */
@@ -130,7 +135,7 @@ public final class Repositories implements BackupRepository.Opener {
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {
-            throw new RejectedRequestException(Reason.NOT_ALLOWED, String.valueOf(e.getMessage()));
+            throw new RejectedRequestException(Reason.NOT_ALLOWED, e.diagnosis());
         }
     }
 
@@ -231,8 +236,9 @@ public final class Repositories implements BackupRepository.Opener {
         if (!capabilities.conditionalPut() && !unconditionalAllowed) {
             throw new RejectedRequestException(
                     Reason.UNSUPPORTED,
-                    "The store at " + repository.location() + " has no conditional writes. "
-                            + ConditionalPutUnsupportedException.REMEDY);
+                    new Diagnosis(
+                            "The store at " + repository.location() + " has no conditional writes.",
+                            ConditionalPutUnsupportedException.REMEDY));
         }
         return capabilities;
     }

@@ -130,8 +130,8 @@ public final class StoreChecks {
     private static StoreException silence(Location location, String what) {
         return new StoreException(
                 StoreException.Kind.WAIT,
-                "The store at " + location + " has not answered " + what
-                        + ". Check the store and the connection to it, and then repeat the request.");
+                "The store at " + location + " has not answered " + what,
+                "Check the store and the connection to it, and then repeat the request.");
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // A check can throw only what its caller declares.

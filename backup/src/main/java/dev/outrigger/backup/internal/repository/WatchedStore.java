@@ -252,7 +252,7 @@ final class WatchedStore implements ObjectStore {
 
     private <T> T ask(StoreWatch.Call<T, IOException> request) throws IOException {
         if (watch.hasEnded()) {
-            throw new StoreException(StoreException.Kind.WAIT, "The store has answered too late. Try again.");
+            throw new StoreException(StoreException.Kind.WAIT, "The store has answered too late.", "Try again.");
         }
         return watch.call(request);
     }

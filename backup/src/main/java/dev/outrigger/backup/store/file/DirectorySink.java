@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.file;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.LostUploadException;
 import dev.outrigger.backup.store.ObjectExistsException;
@@ -56,15 +57,17 @@ final class DirectorySink extends ObjectSink {
      * to be gone, but the repeater does not try again before the disk is back.
      */
     private StoredObject link(boolean again) throws IOException {
-        String gone = "The file " + name + " at " + location + " was removed while it was written. Try again."
-                + " If that recurs, check that the disk stays mounted, and that no other program deletes files there.";
+        Diagnosis gone = new Diagnosis(
+                "The file " + name + " at " + location + " was removed while it was written.",
+                "Try again. If that recurs, check that the disk stays mounted, and that no other program deletes files there.");
         try {
             if (!file.linkTo(target)) {
                 throw new ObjectExistsException(name);
             }
             return FileVersion.of(target)
-                    .orElseThrow(() ->
-                            again ? new LostUploadException(gone, location, null) : new StoreException(Kind.WAIT, gone))
+                    .orElseThrow(() -> again
+                            ? new LostUploadException(gone, location, null)
+                            : new StoreException(Kind.WAIT, gone, null))
                     .toStoredObject(name);
         } catch (IOException e) {
             throw again && e instanceof NoSuchFileException

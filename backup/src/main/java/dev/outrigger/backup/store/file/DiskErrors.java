@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
@@ -12,7 +13,6 @@ import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -44,7 +44,7 @@ public final class DiskErrors {
         return isFull(e) || tryWrite(directory) == Trial.NO_DATA;
     }
 
-    /** What a directory takes. */
+    /** How far a trial write into a directory has got. */
     enum Trial {
         NO_FILE,
         /** An empty file, but no content: that is how a quota shows. */
@@ -100,14 +100,17 @@ public final class DiskErrors {
         if (obstacle.isPresent()) {
             return new StoreException(
                     Kind.REFUSED,
-                    Sentences.join(obstacle.get().explain(failure), obstacle.get() == IoCause.DENIED ? user() : ""),
+                    Diagnosis.of(failure, obstacle.get()).and(obstacle.get() == IoCause.DENIED ? user() : ""),
                     e);
         }
         if (StoreException.isTimeout(e)) {
             return new StoreException(
-                    Kind.WAIT, failure + ": the disk does not answer in time. Check the disk or the file server.", e);
+                    Kind.WAIT,
+                    new Diagnosis(
+                            failure + ": the disk does not answer in time.", "Check the disk or the file server."),
+                    e);
         }
-        return new StoreFaultException(IoCause.of(e).explain(failure), location.directory(), e);
+        return new StoreFaultException(Diagnosis.of(failure, IoCause.of(e)), location.directory(), e);
     }
 
     /** Java has a question mark for a user without a name, as in many containers. */

@@ -144,8 +144,8 @@ final class TemporaryFile implements Closeable {
 
     private static ConditionalPutUnsupportedException withoutHardLinks() {
         return new ConditionalPutUnsupportedException(
-                "The file system of the location has no hard links, which keep one backup from overwriting another."
-                        + " Use one that has them, such as ext4, XFS or NFS, or use a bucket.");
+                "The file system of the location has no hard links, which keep one backup from overwriting another.",
+                "Use one that has them, such as ext4, XFS or NFS, or use a bucket.");
     }
 
     /** Gives the file its final name, and replaces an existing file. */

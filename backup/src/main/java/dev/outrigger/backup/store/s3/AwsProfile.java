@@ -1,6 +1,8 @@
 package dev.outrigger.backup.store.s3;
 
-import dev.outrigger.text.Sentences;
+import static dev.outrigger.backup.store.s3.NoCredentialsException.advise;
+
+import dev.outrigger.backup.store.Diagnosis;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +14,6 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 record AwsProfile(ProfileFile files, String name) {
 
     private static final String DEFAULT = "default";
-    private static final String IN_LOG = "The log has the error.";
     private static final String SSO_CLIENT = "software/amazon/awssdk/services/sso/SsoClient.class";
 
     /** Reads the files of this process. */
@@ -25,9 +26,11 @@ record AwsProfile(ProfileFile files, String name) {
             return new AwsProfile(ProfileFile.defaultProfileFile(), name);
         } catch (RuntimeException e) {
             throw new MalformedAwsSettingsException(
-                    "The AWS profile '" + name
-                            + "' cannot be read. Check the syntax and the permissions of the files config and credentials,"
-                            + " by default in ~/.aws. The log has the error.",
+                    new Diagnosis(
+                                    "The AWS profile '" + name + "' cannot be read.",
+                                    "Check the syntax and the permissions of the files config and credentials,"
+                                            + " by default in ~/.aws.")
+                            .andLogHas("the error"),
                     e);
         }
     }
@@ -51,28 +54,32 @@ record AwsProfile(ProfileFile files, String name) {
     }
 
     /** Says what to do if the default chain of the SDK has found no credentials. */
-    String remedyWithoutCredentials() {
+    Diagnosis diagnosisWithoutCredentials() {
         if (isMissing()) {
-            return "Correct AWS_PROFILE: " + this + " does not exist.";
+            return advise("Correct AWS_PROFILE: " + this + " does not exist.");
         }
         Optional<String> login = singleSignOn().map(profile -> "Log in with aws sso login --profile " + profile + ".");
         if (login.isPresent() && AwsProfile.class.getClassLoader().getResource(SSO_CLIENT) == null) {
-            return "Add software.amazon.awssdk:sso and ssooidc to the class path, for the single sign-on of " + this
-                    + ".";
+            return advise("Add software.amazon.awssdk:sso and ssooidc to the class path, for the single sign-on of "
+                    + this + ".");
         }
         if (property("role_arn").isPresent()) {
-            return Sentences.join(
-                    login.orElse(""), "Check that the source of " + this + " may assume its role without MFA", IN_LOG);
+            return advise(login.orElse(""))
+                    .and("Check that the source of " + this + " may assume its role without MFA")
+                    .andLogHas("the error");
         }
         if (login.isPresent()) {
-            return Sentences.join(login.get(), "The user needs access to the role of that profile", IN_LOG);
+            return advise(login.get())
+                    .and("The user needs access to the role of that profile")
+                    .andLogHas("the error");
         }
         if (property("credential_process").isPresent()) {
-            return Sentences.join("Check that the credential_process of " + this + " succeeds", IN_LOG);
+            return advise("Check that the credential_process of " + this + " succeeds")
+                    .andLogHas("the error");
         }
-        return "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "
+        return advise("Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "
                 + (files.profile(name).isPresent() ? "add keys to " + this : "name a profile in AWS_PROFILE")
-                + ", or give the machine a role.";
+                + ", or give the machine a role.");
     }
 
     /** Returns the name of the profile with single sign-on, which may be the source of a role. */

@@ -2,6 +2,7 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.spi.S3Credentials;
 import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import java.util.Optional;
@@ -18,11 +19,11 @@ import software.amazon.awssdk.regions.Region;
 /**
  * Where the credentials of a client come from: the host, a web identity, or the default chain of the AWS SDK. Safe for use by many threads.
  *
- * @param remedy what to do if the provider fails, for clients
+ * @param diagnosis what clients read if the provider fails
  * @param webIdentity whether the provider sends only {@link S3Operation#ASSUME_ROLE}
  * @param release closes what the provider uses
  */
-record CredentialSource(AwsCredentialsProvider provider, String remedy, boolean webIdentity, Runnable release) {
+record CredentialSource(AwsCredentialsProvider provider, Diagnosis diagnosis, boolean webIdentity, Runnable release) {
 
     /**
      * Chooses the source. Sends no request.
@@ -41,7 +42,9 @@ record CredentialSource(AwsCredentialsProvider provider, String remedy, boolean 
             Supplier<S3Credentials> keys = settings.credentials().get();
             return new CredentialSource(
                     () -> toAws(keys.get()),
-                    "The application has failed to supply its own S3 keys. Check where it keeps them. The log has its error.",
+                    NoCredentialsException.advise(
+                                    "The application has failed to supply its own S3 keys. Check where it keeps them.")
+                            .andLogHas("its error"),
                     false,
                     () -> {});
         }
@@ -54,13 +57,15 @@ record CredentialSource(AwsCredentialsProvider provider, String remedy, boolean 
             } catch (NoClassDefFoundError e) {
                 throw new StoreException(
                         Kind.REFUSED,
-                        "AWS_WEB_IDENTITY_TOKEN_FILE is set, but the library for it is missing. Add software.amazon.awssdk:sts to the class path.",
+                        new Diagnosis(
+                                "AWS_WEB_IDENTITY_TOKEN_FILE is set, but the library for it is missing.",
+                                "Add software.amazon.awssdk:sts to the class path."),
                         e);
             }
         }
         DefaultCredentialsProvider chain =
                 DefaultCredentialsProvider.builder().profileName(profile.name()).build();
-        return new CredentialSource(chain, profile.remedyWithoutCredentials(), false, chain::close);
+        return new CredentialSource(chain, profile.diagnosisWithoutCredentials(), false, chain::close);
     }
 
     private static AwsCredentials toAws(S3Credentials keys) {
@@ -74,7 +79,7 @@ record CredentialSource(AwsCredentialsProvider provider, String remedy, boolean 
         try {
             return provider.resolveCredentials();
         } catch (RuntimeException e) {
-            throw new NoCredentialsException(remedy, webIdentity, e);
+            throw new NoCredentialsException(diagnosis, webIdentity, e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreException;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,7 @@ public final class MalformedAwsSettingsException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    MalformedAwsSettingsException(String reason, @Nullable Throwable cause) {
-        super(Kind.REFUSED, reason, cause);
+    MalformedAwsSettingsException(Diagnosis diagnosis, @Nullable Throwable cause) {
+        super(Kind.REFUSED, diagnosis, cause);
     }
 }

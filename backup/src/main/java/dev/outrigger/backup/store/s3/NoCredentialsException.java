@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.store.Diagnosis;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
 /** Thrown if a request cannot be signed. Its cause may be an answer of STS or of single sign-on. */
@@ -7,21 +8,26 @@ final class NoCredentialsException extends SdkClientException {
 
     private static final long serialVersionUID = 1L;
 
-    private final String remedy;
+    private final Diagnosis diagnosis;
     private final boolean webIdentity;
 
-    /** @param remedy whole sentences for clients */
-    NoCredentialsException(String remedy, boolean webIdentity, Throwable cause) {
+    NoCredentialsException(Diagnosis diagnosis, boolean webIdentity, Throwable cause) {
         super(SdkClientException.builder().message("no credentials").cause(cause));
-        this.remedy = remedy;
+        this.diagnosis = diagnosis;
         this.webIdentity = webIdentity;
+    }
+
+    /** Returns the diagnosis that a source of credentials gives if it fails. */
+    static Diagnosis advise(String remedy) {
+        return new Diagnosis("There are no credentials", remedy);
     }
 
     boolean isOfWebIdentity() {
         return webIdentity;
     }
 
-    String remedy() {
-        return remedy;
+    /** Adds what the source does not know: for which location it was asked. */
+    Diagnosis diagnosisFor(String place) {
+        return new Diagnosis(diagnosis.cause() + " for " + place, diagnosis.remedy(), false, diagnosis.refersToLog());
     }
 }

@@ -81,8 +81,8 @@ final class Proxies {
         // Without the text, which may contain a password.
         throw new StoreException(
                 Kind.REFUSED,
-                "The proxy in " + setting
-                        + " is malformed, so no request was sent. Write it as in http://host:3128; SOCKS is not supported.");
+                "The proxy in " + setting + " is malformed, so no request was sent.",
+                "Write it as in http://host:3128; SOCKS is not supported.");
     }
 
     private static String decode(@Nullable String part) {

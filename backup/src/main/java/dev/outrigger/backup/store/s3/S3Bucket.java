@@ -6,7 +6,6 @@ import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -79,8 +78,7 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered)
      * @param fault what the store has done, such as "has sent no listing"
      */
     StoreException failure(Kind kind, String fault, String remedy) {
-        return new StoreException(
-                kind, Sentences.join("For " + location + ", " + connection.name() + " " + fault, remedy));
+        return new StoreException(kind, "For " + location + ", " + connection.name() + " " + fault, remedy);
     }
 
     BucketCaveats caveats() {

@@ -5,7 +5,6 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
@@ -126,9 +125,9 @@ final class S3ConditionalWrites {
                 return written(write, request.send(Optional.of(ANY_ETAG)));
             } catch (SdkException e) {
                 if (S3Errors.isNotImplemented(e)) {
-                    throw new ConditionalPutUnsupportedException(Sentences.join(
+                    throw new ConditionalPutUnsupportedException(
                             new S3Reasons(e, operation, bucket.location()).answer() + ": it has no conditional writes",
-                            ConditionalPutUnsupportedException.REMEDY));
+                            ConditionalPutUnsupportedException.REMEDY);
                 }
                 // After a conflict, an upload cannot be completed any more. The job begins a new one.
                 if (!S3Errors.isConflict(e) || conflicts == MAX_CONFLICTS || operation == S3Operation.COMPLETE_UPLOAD) {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.ChunkPool;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
@@ -88,8 +89,10 @@ public final class S3Connection implements AutoCloseable {
         } catch (RuntimeException e) {
             throw new StoreException(
                     Kind.REFUSED,
-                    "The AWS SDK cannot use its settings. Check the variables that begin with AWS_, and the files config and credentials."
-                            + " The log has the error.",
+                    new Diagnosis(
+                                    "The AWS SDK cannot use its settings.",
+                                    "Check the variables that begin with AWS_, and the files config and credentials.")
+                            .andLogHas("the error"),
                     e);
         }
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.log.Log;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -64,8 +65,10 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
         } catch (IllegalArgumentException e) {
             // Without the cause, which may quote a password.
             throw new MalformedAwsSettingsException(
-                    "The endpoint in AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL or " + profile
-                            + " is empty or malformed. Write it as https://host:port or http://host:port.",
+                    new Diagnosis(
+                            "The endpoint in AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL or " + profile
+                                    + " is empty or malformed.",
+                            "Write it as https://host:port or http://host:port."),
                     null);
         }
         return found.build();

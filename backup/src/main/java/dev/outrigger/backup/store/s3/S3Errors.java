@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.LostUploadException;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.S3Location;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.security.cert.CertificateException;
@@ -62,7 +62,7 @@ final class S3Errors {
             // The next attempt begins a new upload.
             "NoSuchUpload");
 
-    /** The code is shown to clients, so it must be one. */
+    /** The code is shown to clients, so any other text in its place is dropped. */
     private static final Pattern CODE = Pattern.compile("[\\w.]{1,64}");
 
     private S3Errors() {}
@@ -145,11 +145,11 @@ final class S3Errors {
         }
         if (code(e).equals("NoSuchUpload")
                 || (operation == S3Operation.COMPLETE_UPLOAD && isConflict(e) && kind(e) == Kind.WAIT)) {
-            return new LostUploadException(reasons.text(), location, e);
+            return new LostUploadException(reasons.diagnosis(), location, e);
         }
         return isFault(e)
-                ? new StoreFaultException(reasons.text(), location, e)
-                : new StoreException(kind(e), reasons.text(), location, e);
+                ? new StoreFaultException(reasons.diagnosis(), location, e)
+                : new StoreException(kind(e), reasons.diagnosis(), location, e);
     }
 
     private static IOException withoutCredentials(NoCredentialsException e, S3Location location) {
@@ -162,13 +162,13 @@ final class S3Errors {
                 .orElse("");
         // STS or the source of the machine may come back, and so may the host's secrets.
         Kind kind = answer.map(S3Errors::kind).orElse(Kind.WAIT);
-        String reason = Sentences.join("There are no credentials for " + location + request, e.remedy());
-        if (e.isOfWebIdentity() || !request.isEmpty() || e.remedy().contains("The log has")) {
-            return new StoreException(kind, reason, e);
+        Diagnosis diagnosis = e.diagnosisFor(location + request);
+        if (e.isOfWebIdentity() || !request.isEmpty() || diagnosis.refersToLog()) {
+            return new StoreException(kind, diagnosis, e);
         }
         // The SDK only lists every place where it has looked. As a cause, that would be in each line of the log.
-        StoreException brief = new StoreException(kind, reason);
-        brief.addSuppressed(new StoreException(kind, "The AWS SDK has found no credentials.", e));
+        StoreException brief = new StoreException(kind, diagnosis, null);
+        brief.addSuppressed(new StoreException(kind, new Diagnosis("The AWS SDK has found no credentials.", ""), e));
         return brief;
     }
 

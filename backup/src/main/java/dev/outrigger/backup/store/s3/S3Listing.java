@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ListRequest;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -107,9 +108,10 @@ final class S3Listing {
         bucket.caveats().listedUnsorted();
         return new StoreException(
                 Kind.DAMAGED,
-                "For " + bucket.location() + ", " + bucket.connection().name()
-                        + " sends the pages of a listing out of order, so backups could be overlooked. "
-                        + StoreCaveat.SORT_REMEDY,
+                new Diagnosis(
+                        "For " + bucket.location() + ", " + bucket.connection().name()
+                                + " sends the pages of a listing out of order, so backups could be overlooked.",
+                        StoreCaveat.SORT_REMEDY),
                 "'" + name + "' follows '" + before + "'",
                 null);
     }

@@ -2,8 +2,9 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
 import dev.outrigger.backup.internal.base.disk.UnnamedFiles;
+import dev.outrigger.backup.store.Diagnosis;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.text.IoCause;
 import java.io.BufferedInputStream;
@@ -45,7 +46,7 @@ final class SpooledPart extends PartBuffer {
     private static IOException failure(Path directory, IOException e) {
         IOException failure = StoreException.of(e);
         return failure instanceof StoreException
-                ? new StoreException(Kind.WAIT, IoCause.of(e).explain(StoreException.NO_PARTS), directory, e)
+                ? StoreException.outsideStore(Diagnosis.of(StoreErrorFormat.NO_PARTS, IoCause.of(e)), directory, e)
                 : failure;
     }
 

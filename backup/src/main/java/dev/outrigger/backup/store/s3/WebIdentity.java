@@ -29,10 +29,10 @@ final class WebIdentity {
             throws StoreException {
         String role = environment
                 .first("aws.roleArn", "AWS_ROLE_ARN")
-                .orElseThrow(
-                        () -> new StoreException(
-                                Kind.REFUSED,
-                                "AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not. Set it to the role that the token may assume."));
+                .orElseThrow(() -> new StoreException(
+                        Kind.REFUSED,
+                        "AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not.",
+                        "Set it to the role that the token may assume."));
         StsClient sts = StsClient.builder()
                 .httpClient(http)
                 .region(region)
@@ -46,7 +46,8 @@ final class WebIdentity {
                 .build();
         return new CredentialSource(
                 provider,
-                "Check that the file in AWS_WEB_IDENTITY_TOKEN_FILE can be read, and that STS can be reached.",
+                NoCredentialsException.advise(
+                        "Check that the file in AWS_WEB_IDENTITY_TOKEN_FILE can be read, and that STS can be reached."),
                 true,
                 () -> {
                     provider.close();

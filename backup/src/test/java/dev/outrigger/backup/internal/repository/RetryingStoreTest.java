@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.context.Outages;
 import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Hook;
@@ -44,7 +45,8 @@ class RetryingStoreTest {
     private static final ObjectName FILE = new ObjectName("file");
     private static final byte[] CONTENT = "content".getBytes(UTF_8);
     private final StoreException silent = new StoreException(StoreException.Kind.WAIT, "no answer");
-    private final StoreException fault = new StoreFaultException("500 InternalError", LOCATION, null);
+    private final StoreException fault =
+            new StoreFaultException(new Diagnosis("500 InternalError", ""), LOCATION, null);
     private static final Duration FOR_EVER = Duration.ofDays(1_000);
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.store.ObjectStoreContract;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -107,7 +108,7 @@ class PartBufferTest {
                 .extracting(e -> ((StoreException) e).describe())
                 .asString()
                 .startsWith("This node cannot keep parts of uploads in its state directory: ")
-                .matches(StoreException::describesWait)
+                .matches(StoreErrorFormat::describesWait)
                 .doesNotContain(directory.toString());
     }
 }

@@ -1,7 +1,9 @@
 package dev.outrigger.backup.store.s3;
 
+import static dev.outrigger.backup.store.s3.NoCredentialsException.advise;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
 import java.net.UnknownHostException;
@@ -72,14 +74,37 @@ class S3ErrorsTest {
         S3Location location = new S3Location("backups", "p");
 
         assertThat(S3Errors.translate(
-                        new NoCredentialsException("Set them.", false, chain), S3Operation.PUT_OBJECT, location))
+                        new NoCredentialsException(advise("Set them."), false, chain),
+                        S3Operation.PUT_OBJECT,
+                        location))
                 .hasNoCause()
                 .hasStackTraceContaining("none of the providers");
         assertThat(S3Errors.translate(
-                        new NoCredentialsException("The log has the error.", false, chain),
+                        new NoCredentialsException(advise("").andLogHas("the error"), false, chain),
                         S3Operation.PUT_OBJECT,
                         location))
                 .hasRootCause(chain);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "403, AccessDenied, Access Denied, true, false",
+        "403, AccessDenied, explicit deny, true, false",
+        "403, AccessDenied, quota exceeded, false, false",
+        "403, AccessDenied, kms:Decrypt, false, false",
+        "400, KMS.AccessDeniedException, any, true, false",
+        "404, NoSuchBucket, any, false, false",
+        "403, Other, any, false, true",
+        "400, Other, any, false, true"
+    })
+    void theFlagsComeFromTheAnswerAndNotFromTheNameOfTheBucket(
+            int status, String code, String text, boolean denied, boolean refersToLog) {
+        Diagnosis diagnosis = new S3Reasons(
+                        refusal(status, code, text), S3Operation.PUT_OBJECT, new S3Location("read-only", "p"))
+                .diagnosis();
+
+        assertThat(diagnosis.denied()).isEqualTo(denied);
+        assertThat(diagnosis.refersToLog()).isEqualTo(refersToLog);
     }
 
     private static SdkException refusal(int status, String code, String text) {
@@ -95,7 +120,7 @@ class S3ErrorsTest {
     void aLoginThatEndsDuringAJobIsNotTakenForAWebIdentity() {
         SdkException refusal = S3Exception.builder().statusCode(401).build();
 
-        assertThat(message(new NoCredentialsException("Log in.", false, refusal)))
+        assertThat(message(new NoCredentialsException(advise("Log in."), false, refusal)))
                 .isEqualTo("There are no credentials for s3://backups/p. Log in.");
     }
 
@@ -104,7 +129,7 @@ class S3ErrorsTest {
         SdkClientException unsent = SdkClientException.create("not sent", new UnknownHostException("store"));
         assertThat(message(SdkClientException.create("see the cause", unsent)))
                 .startsWith("Cannot connect to the S3 endpoint for s3://backups/p: the host name is unknown.");
-        assertThat(message(new NoCredentialsException("some", false, unsent)))
+        assertThat(message(new NoCredentialsException(advise("some"), false, unsent)))
                 .startsWith("There are no credentials for s3://backups/p.");
     }
 }

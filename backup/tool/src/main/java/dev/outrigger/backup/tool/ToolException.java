@@ -1,6 +1,7 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.NodePhrase;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.s3.MalformedAwsSettingsException;
 import dev.outrigger.text.IoCause;
@@ -75,15 +76,7 @@ final class ToolException extends RuntimeException {
 
     /** The stores speak of a node, its settings and its log. The tool has options instead. */
     static String reword(String message) {
-        String text = message.replace(" (or the application's own S3 keys)", "")
-                .replace(" A changed variable needs a restart.", "")
-                .replace(", and restart.", ".")
-                .replace(" and the other s3- settings", " and s3-region")
-                .replace("s3-kms-key, or the bucket's default key,", "which the backup is encrypted")
-                .replace("Create it, or correct", "Correct")
-                .replace("The log names", "The option --verbose shows")
-                .replace("The log has", "The option --verbose shows");
-        text = SETTING.matcher(text).replaceAll("--$0");
+        String text = SETTING.matcher(NodePhrase.forTool(message)).replaceAll("--$0");
         if (text.contains("--s3-endpoint")) {
             text += " Without --s3-endpoint, the address comes from AWS_ENDPOINT_URL or the profile,"
                     + " or for restore from OUTRIGGER_S3_ENDPOINT.";

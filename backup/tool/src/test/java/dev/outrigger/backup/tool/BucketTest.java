@@ -157,7 +157,6 @@ class BucketTest extends ToolTestBase {
                 .contains(archives);
     }
 
-    /** The tool replaces words of the library, so this fails if those change. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

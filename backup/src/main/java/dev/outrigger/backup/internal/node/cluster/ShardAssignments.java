@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
@@ -375,7 +376,7 @@ final class ShardAssignments {
                 assignment.request,
                 result,
                 describe(assignment.member, reason),
-                MemberStoreFailure.decode(assignment.member, reason),
+                StoreErrorFormat.decodeFromMember(assignment.member.value(), reason),
                 assignment.unassignedSince);
     }
 

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.internal.repository.context.SnapshotSpace;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
@@ -80,7 +81,7 @@ public final class ShardTask implements TaskHandler {
             // A full location costs only the table, as on a single node.
             throw TaskFailure.terminal(
                     e instanceof StoreException store && !(e instanceof StoreFullException)
-                            ? MemberStoreFailure.encode(store)
+                            ? StoreErrorFormat.encodeForCoordinator(store)
                             : Repositories.describe(e),
                     e);
         } catch (Exception e) {

@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -142,13 +142,13 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     private static boolean hasWaitedLong(Task job) {
-        return job.lastError().filter(StoreException::describesWait).isPresent()
+        return job.lastError().filter(StoreErrorFormat::describesWait).isPresent()
                 && Backoff.totalWait(job.waits()).compareTo(MAX_OUTAGE) > 0;
     }
 
     private static boolean hasWaitedInVain(Task job) {
         return job.waits() > 0
-                || job.lastError().filter(StoreException::describesWait).isPresent();
+                || job.lastError().filter(StoreErrorFormat::describesWait).isPresent();
     }
 
     private static Instant endOf(Task job) {

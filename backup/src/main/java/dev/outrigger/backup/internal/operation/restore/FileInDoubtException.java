@@ -15,7 +15,7 @@ final class FileInDoubtException extends StoreException {
     private final String description;
 
     FileInDoubtException(BackupId backup, FailedReadException failure) {
-        super(failure.kind(), failure.reason(), failure);
+        super(failure.kind(), failure.diagnosis(), failure);
         this.description = DamageText.of(backup, failure);
     }
 

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.context;
 
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,11 @@ public final class BackgroundCall<T> {
 
     /** Waits until the threads of the calls have ended. The timeout is for all of them together. */
     public static void join(List<? extends BackgroundCall<?>> calls, Duration timeout) {
-        Interrupts.join(calls.stream().flatMap(each -> each.ownThread.stream()).toList(), timeout);
+        List<Thread> threads = new ArrayList<>();
+        for (BackgroundCall<?> each : calls) {
+            each.ownThread.ifPresent(threads::add);
+        }
+        Interrupts.join(threads, timeout);
     }
 
     /** Waits a short time for closed calls. Closes the stores first, since only that ends a request that hangs. */

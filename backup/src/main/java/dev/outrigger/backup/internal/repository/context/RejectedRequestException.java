@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.log.ExpectedFailure;
 import java.util.List;
 import java.util.Optional;
@@ -36,10 +37,17 @@ public final class RejectedRequestException extends Exception implements Expecte
     private static final int MAX_TABLES_SHOWN = 10;
 
     private final Reason reason;
+    private final Diagnosis diagnosis;
 
     /** Creates an exception with the reason, and a message for clients. */
     public RejectedRequestException(Reason reason, String message) {
-        super(message);
+        this(reason, new Diagnosis(message, ""));
+    }
+
+    /** Creates the rejection of a location, whose check shows cause and remedy apart. */
+    public RejectedRequestException(Reason reason, Diagnosis diagnosis) {
+        super(diagnosis.text());
+        this.diagnosis = diagnosis;
         this.reason = reason;
     }
 
@@ -92,5 +100,9 @@ public final class RejectedRequestException extends Exception implements Expecte
     /** Returns why the request is rejected. */
     public Reason reason() {
         return reason;
+    }
+
+    public Diagnosis diagnosis() {
+        return diagnosis;
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.context;
 
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -23,8 +24,9 @@ import java.util.function.BooleanSupplier;
 public final class ShardThreads {
 
     /** The reason of a job that has met an {@link OutOfMemoryError}. */
-    public static final String NO_MEMORY = "This node has no memory or no thread left for the data of backups."
-            + " Give the process more memory (-Xmx), or raise its limit of threads.";
+    public static final Diagnosis NO_MEMORY = new Diagnosis(
+            "This node has no memory or no thread left for the data of backups.",
+            "Give the process more memory (-Xmx), or raise its limit of threads.");
 
     private final String name;
     private final int count;

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.Sentences;
@@ -25,7 +26,7 @@ public final class FailedReadException extends StoreException {
     private final transient StoredFile.Read<?> again;
 
     FailedReadException(ObjectName file, String label, StoreException failure, StoredFile.Read<?> again) {
-        super(failure.kind(), label + WORDS + failure.reason(), failure);
+        super(failure.kind(), new Diagnosis(label + WORDS + failure.reason(), ""), failure);
         this.description = Sentences.join(BackupFile.sentence(label + " cannot be read"), failure.describe());
         this.file = file;
         this.again = again;

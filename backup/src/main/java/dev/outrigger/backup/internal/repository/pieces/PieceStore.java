@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
@@ -247,9 +248,11 @@ public final class PieceStore {
     public static StoreException archived(SeriesId series, @Nullable Throwable cause) {
         return new StoreException(
                 StoreException.Kind.ARCHIVED,
-                "The store has moved files of this incremental backup to an archive (InvalidObjectState). Thaw the objects "
-                        + ObjectStore.PIECES + "/" + PieceName.prefix(series)
-                        + "* with RestoreObject, and try again when that is done.",
+                new Diagnosis(
+                        "The store has moved files of this incremental backup to an archive (InvalidObjectState).",
+                        "Thaw the objects "
+                                + ObjectStore.PIECES + "/" + PieceName.prefix(series)
+                                + "* with RestoreObject, and try again when that is done."),
                 "series " + series,
                 cause);
     }

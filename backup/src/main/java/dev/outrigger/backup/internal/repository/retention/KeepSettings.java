@@ -73,8 +73,8 @@ public record KeepSettings(
         }
         throw new StoreException(
                 StoreException.Kind.WAIT,
-                "Other nodes keep changing the keep settings that are recorded at " + repository.location()
-                        + ". Give all nodes of writer " + writer + " the same backup-keep settings.");
+                "Other nodes keep changing the keep settings that are recorded at " + repository.location(),
+                "Give all nodes of writer " + writer + " the same backup-keep settings.");
     }
 
     private Map<KeepSetting, String> valuesAfter(KeepRecord last) {

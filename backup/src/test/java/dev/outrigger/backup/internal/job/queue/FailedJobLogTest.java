@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
@@ -37,7 +38,8 @@ class FailedJobLogTest {
 
     @Test
     void theLineHasWhatTheCauseAddsAndNothingTwice() {
-        StoreException cause = new StoreException(StoreException.Kind.REFUSED, REASON, "s3://bucket", null);
+        StoreException cause =
+                new StoreException(StoreException.Kind.REFUSED, new Diagnosis(REASON, ""), "s3://bucket", null);
         ILoggingEvent event = onlyEventOf(TaskFailure.retryable("No table was restored. " + REASON, cause));
 
         assertThat(event.getFormattedMessage())

@@ -7,7 +7,7 @@ import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.job.TaskControl;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
@@ -110,7 +110,7 @@ final class Node {
                         .anyMatch(job -> job.state() == TaskState.PENDING
                                 ? job.due().isAfter(clock.instant())
                                         && job.lastError()
-                                                .filter(StoreException::describesWait)
+                                                .filter(StoreErrorFormat::describesWait)
                                                 .isPresent()
                                 : job.state() == TaskState.RUNNING
                                         && TaskControl.isWaiting(job.progress().phase()));

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
@@ -90,7 +91,8 @@ class FailingMemberStoreTest {
         ClusterRestoreFixture fixture = ordered("cluster");
         ClusterRestoreFixture.Member n2 = fixture.members.get(N2);
         fixture.members.get(N3).kill();
-        n2.storeFaults = failing(new StoreException(StoreException.Kind.WAIT, "no answer", "canary", null));
+        n2.storeFaults =
+                failing(new StoreException(StoreException.Kind.WAIT, new Diagnosis("no answer", ""), "canary", null));
         fixture.round();
         // As a member of an earlier version does when it writes the plan.
         new RestorePlans(fixture.plans).update(RESTORE, plan -> plan.withObstacle(N2, Optional.empty()));

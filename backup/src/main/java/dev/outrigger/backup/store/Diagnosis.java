@@ -1,0 +1,46 @@
+package dev.outrigger.backup.store;
+
+import dev.outrigger.text.IoCause;
+import dev.outrigger.text.Sentences;
+import java.io.Serializable;
+
+/**
+ * What is wrong with a store, and what to do about it. Code decides by the flags, never by the words. Clients read the words, so they have no
+ * secret, and no path of the machine but that of the location.
+ *
+ * @param cause one sentence that says what has failed and why
+ * @param remedy whole sentences; empty if the cause is a finished message that is only passed on
+ * @param denied whether a node meets this failure if it may only read
+ * @param refersToLog whether the remedy promises details in the log, so that the exception must be logged
+ */
+public record Diagnosis(String cause, String remedy, boolean denied, boolean refersToLog) implements Serializable {
+
+    public Diagnosis(String cause, String remedy) {
+        this(cause, remedy, false, false);
+    }
+
+    /** Explains an error of the system. {@code failure} says what has failed, such as "Cannot read /backups". */
+    public static Diagnosis of(String failure, IoCause cause) {
+        boolean denied = cause == IoCause.DENIED || cause == IoCause.READ_ONLY;
+        return new Diagnosis(failure + ": " + cause.clause(), cause.remedy(), denied, cause == IoCause.UNKNOWN);
+    }
+
+    public Diagnosis asDenied() {
+        return new Diagnosis(cause, remedy, true, refersToLog);
+    }
+
+    /** Adds sentences to the remedy. */
+    public Diagnosis and(String advice) {
+        return new Diagnosis(cause, Sentences.join(remedy, advice), denied, refersToLog);
+    }
+
+    /** Adds to the remedy that the log has a detail, such as "the error". */
+    public Diagnosis andLogHas(String detail) {
+        return new Diagnosis(cause, Sentences.join(remedy, NodePhrase.LOG_HAS + " " + detail), denied, true);
+    }
+
+    /** Returns cause and remedy as one message. */
+    public String text() {
+        return remedy.isEmpty() ? cause : Sentences.join(cause, remedy);
+    }
+}
