@@ -2,7 +2,9 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
@@ -10,20 +12,17 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Excerpt;
 import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Tries one location again and again, each time on a new thread, since a disk or a store may hang. Safe for use by many threads.
+ * Tries one location again and again in the background, since a disk or a store may hang. Safe for use by many threads.
  *
  * <p>The first trial writes, and so does each one after a failure of a trial, a backup or a request. All others only read.
  */
@@ -45,19 +44,15 @@ final class LocationTrial {
 
     private static final int MAX_DETAIL_CHARS = 1_000;
 
-    /** Finds the failures that a node meets if it may only read. */
-    private static final Pattern DENIAL =
-            Pattern.compile("AccessDenied(?!:)|explicitly denies|permission is denied|read-only");
-
     private final Location location;
     private final boolean onlyRead;
     private final Repositories repositories;
     private final BackupHistory history;
     private final LongSupplier nanoTime;
+    private final BackgroundCall<Optional<Finding>> call =
+            new BackgroundCall<>("outrigger-backup-location", Optional.empty());
 
     // Guarded by this.
-    private Optional<Thread> running = Optional.empty();
-    private Optional<Finding> last = Optional.empty();
     private long changedAt;
     private Optional<BackupHistory.Write> knownWrite = Optional.empty();
     private boolean requestFailed;
@@ -65,25 +60,16 @@ final class LocationTrial {
     /** Whether a failed request was the reason for the latest trial. */
     private boolean afterRequest;
 
-    private boolean closed;
-
     /**
      * The result of a trial.
      *
      * @param failure why no backup can be written, or read; for clients
-     * @param action what to do about the failure
      * @param warnings what works, but costs money
      */
-    record Finding(Optional<String> failure, String action, List<String> warnings) {
+    record Finding(Optional<Diagnosis> failure, List<String> warnings) {
 
-        private static Finding failed(String failure, String action) {
-            return new Finding(Optional.of(failure), action, List.of());
-        }
-
-        /** Divides a message after its first sentence, which has the cause. The rest is the remedy. */
-        private static Finding of(String message) {
-            String[] parts = message.split("(?<=\\.) ", 2);
-            return failed(parts[0], parts.length > 1 ? parts[1] : "Check the store or the disk of the location.");
+        private static Finding failed(Diagnosis failure) {
+            return new Finding(Optional.of(failure), List.of());
         }
     }
 
@@ -108,15 +94,20 @@ final class LocationTrial {
         return onlyRead;
     }
 
+    BackgroundCall<Optional<Finding>> call() {
+        return call;
+    }
+
     synchronized void requestFailed() {
         requestFailed = true;
     }
 
     /** Starts a trial if one is due. A backup or a request that contradicts the last trial makes the next one due. */
     synchronized void startIfDue() {
-        if (closed || running.isPresent()) {
+        if (call.isRunning()) {
             return;
         }
+        Optional<Finding> last = call.latest();
         Optional<BackupHistory.Write> write = history.latestWrite(location);
         boolean failed = last.flatMap(Finding::failure).isPresent();
         // A client may repeat a request that fails for a reason of its own, such as a forbidden prefix.
@@ -129,10 +120,7 @@ final class LocationTrial {
             Depth depth = onlyRead
                     ? Depth.READ
                     : last.isEmpty() ? Depth.FIRST_WRITE : failed || contradicts ? Depth.WRITE : Depth.READ;
-            Thread thread = new Thread(() -> end(run(depth)), "outrigger-backup-location");
-            thread.setDaemon(true);
-            thread.start();
-            running = Optional.of(thread);
+            call.tryStart(() -> Optional.of(end(run(depth))));
             requestFailed = false;
             afterRequest = byRequest;
             changedAt = nanoTime.getAsLong();
@@ -154,11 +142,12 @@ final class LocationTrial {
         try {
             return tryHereOrBelow(depth);
         } catch (RejectedRequestException e) {
-            return Finding.of(String.valueOf(e.getMessage()));
+            return Finding.failed(e.diagnosis());
         } catch (IOException | RuntimeException | Error e) {
-            Finding failed = Finding.of(explain(e));
+            Diagnosis diagnosis = diagnose(e);
+            Finding failed = Finding.failed(diagnosis);
             if (isNews(failed)) {
-                logDetails(e, failed.action().contains("The log "));
+                logDetails(e, diagnosis.refersToLog());
             }
             return failed;
         }
@@ -168,7 +157,7 @@ final class LocationTrial {
     private void logDetails(Throwable failure, boolean isPromised) {
         if (isPromised || !(failure instanceof StoreException)) {
             LOG.warn("The location {} cannot be used", location, failure);
-        } else if (NEED_DETAILS.contains(IoCause.of(failure))) {
+        } else if (failure.getCause() != null && NEED_DETAILS.contains(IoCause.of(failure.getCause()))) {
             Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
                     .limit(MAX_CAUSES)
                     .reduce((outer, inner) -> inner)
@@ -199,67 +188,50 @@ final class LocationTrial {
             } else {
                 repositories.probeAgain(repository);
             }
+            Stream<StoreCaveat> caveats = onlyRead ? Stream.empty() : repository.caveats().stream();
             return new Finding(
-                    Optional.empty(),
-                    "",
-                    onlyRead
-                            ? List.of()
-                            : repository.caveats().stream()
-                                    .map(StoreCaveat::warning)
-                                    .toList());
+                    Optional.empty(), caveats.map(StoreCaveat::warning).toList());
         }
     }
 
-    private String explain(Throwable failure) {
+    private Diagnosis diagnose(Throwable failure) {
         if (!(failure instanceof StoreException store)) {
             return failure instanceof IOException io
-                    ? Repositories.describe(io)
-                    : "The test of the location has failed unexpectedly. The log has the error.";
+                    ? Repositories.diagnose(io)
+                    : new Diagnosis("The test of the location has failed unexpectedly.", "").andLogHas("the error");
         }
-        return !onlyRead && DENIAL.matcher(store.reason()).find()
-                ? Sentences.join(
-                        store.reason(),
+        Diagnosis diagnosis = store.diagnosis();
+        return !onlyRead && diagnosis.denied()
+                ? diagnosis.and(
                         "If this node can read there and should never write, list the location in the setting backup-only-read instead,"
                                 + " together with all others that it only reads")
-                : store.reason();
+                : diagnosis;
     }
 
-    private synchronized boolean isNews(Finding finding) {
-        return !closed && !last.equals(Optional.of(finding));
+    private boolean isNews(Finding finding) {
+        return !call.isClosed() && !call.latest().equals(Optional.of(finding));
     }
 
-    private synchronized void end(Finding finding) {
+    private synchronized Finding end(Finding finding) {
         if (isNews(finding)) {
             finding.warnings().forEach(warning -> LOG.warn("Backups at {}: {}", location, warning));
         }
-        last = Optional.of(finding);
-        running = Optional.empty();
         changedAt = nanoTime.getAsLong();
-        notifyAll();
+        return finding;
     }
 
-    /** Returns the latest result; empty during the first trial. Waits for a running trial until a time of {@link System#nanoTime}. */
-    synchronized Optional<Finding> finding(long deadline) throws InterruptedException {
-        for (long left = deadline - System.nanoTime();
-                running.isPresent() && left > 0;
-                left = deadline - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-        }
-        if (running.isPresent()
+    /** Returns the latest result, or a failure if the running trial hangs. Empty during the first trial. */
+    synchronized Optional<Finding> finding() {
+        Optional<Finding> last = call.latest();
+        if (call.isRunning()
                 && hasLasted(MAX_DURATION)
                 && last.flatMap(Finding::failure).isEmpty()) {
-            return Optional.of(Finding.failed(
-                    "It has not answered for " + MAX_DURATION.toSeconds() + " s.",
-                    location instanceof FileLocation
-                            ? "Check the disk or the file server."
-                            : "Check s3-endpoint, that the store is running, and that no firewall drops the traffic."));
+            String remedy = location instanceof FileLocation
+                    ? "Check the disk or the file server."
+                    : "Check s3-endpoint, that the store is running, and that no firewall drops the traffic.";
+            String cause = "It has not answered for " + MAX_DURATION.toSeconds() + " s.";
+            return Optional.of(Finding.failed(new Diagnosis(cause, remedy)));
         }
         return last;
-    }
-
-    /** Starts no more trials. Returns the thread of the running one. */
-    synchronized Optional<Thread> close() {
-        closed = true;
-        return running;
     }
 }
