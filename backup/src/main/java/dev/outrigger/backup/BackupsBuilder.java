@@ -37,6 +37,7 @@ import dev.outrigger.settings.Settings;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
+import dev.outrigger.text.TypedValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -187,9 +188,9 @@ public final class BackupsBuilder {
     public BackupsBuilder settings(Settings settings) {
         settings.ifListed(Setting.BACKUP_ROOTS, locations -> replace(roots, locations));
         settings.ifListed(Setting.BACKUP_ONLY_READ, locations -> replace(onlyRead, locations));
-        settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = OperatorS3Settings.flag(word));
-        settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keySources.clearAllowed = OperatorS3Settings.flag(word));
-        settings.ifSet(Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = TypedValues.flag(word));
+        settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keySources.clearAllowed = TypedValues.flag(word));
+        settings.ifSet(Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = TypedValues.flag(word));
         settings.ifSet(Setting.BACKUP_BYTES_PER_SECOND, text -> bytesPerSecond = OperatorRate.parse(text));
         settings.ifSet(Setting.BACKUP_PARALLEL_SHARDS, text -> parallelShards(Integer.parseInt(text.strip())));
         keySources.add(settings);

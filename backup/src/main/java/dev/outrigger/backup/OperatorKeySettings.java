@@ -5,10 +5,11 @@ import dev.outrigger.backup.internal.base.encryption.KeyFile;
 import dev.outrigger.backup.internal.base.encryption.KeySettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.text.TypedValues;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What an operator has set of the keys. Immutable. */
+/** The operator's settings for the keys of backups. Immutable. */
 record OperatorKeySettings(Settings settings) {
 
     /** Replaces the values that are set. Reads no file. */
@@ -19,7 +20,7 @@ record OperatorKeySettings(Settings settings) {
                 file -> keys.signingKey =
                         file.map(path -> KeySources.signingKeyIn(new KeyFile("backup-signing-key-file", path))));
         files.ifFilesListed(Setting.BACKUP_ACCEPT_SIGNING_KEY_FILE, paths -> replaceAccepted(keys, paths));
-        settings.ifSet(Setting.BACKUP_ACCEPT_UNSIGNED, word -> keys.unsignedAccepted = OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.BACKUP_ACCEPT_UNSIGNED, word -> keys.unsignedAccepted = TypedValues.flag(word));
         files.ifFileSet(
                 Setting.BACKUP_RECIPIENTS_FILE,
                 file -> keys.recipients =

@@ -4,18 +4,19 @@ import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.internal.repository.retention.KeepSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.spi.KeptPeriods;
 import dev.outrigger.backup.spi.PlannedTimes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
+import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.text.TypedValues;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** What an operator has set of the backup policy. A later value replaces an earlier one. Used by one thread. */
+/** The operator's settings for the backup policy. A later value replaces an earlier one. Used by one thread. */
 final class OperatorPolicy {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -41,10 +42,7 @@ final class OperatorPolicy {
     private final Value<Duration> latestDelay = new Value<>();
     private final Value<Integer> keepLast = new Value<>();
     private final Value<Duration> keepFor = new Value<>();
-    private final Value<Integer> daily = new Value<>();
-    private final Value<Integer> weekly = new Value<>();
-    private final Value<Integer> monthly = new Value<>();
-    private final Value<Integer> yearly = new Value<>();
+    private final Map<KeepSetting, Value<String>> periods = new EnumMap<>(KeepSetting.class);
     private final Value<Integer> seriesLength = new Value<>();
     private boolean paused;
 
@@ -63,13 +61,12 @@ final class OperatorPolicy {
         latestDelay.read(settings, Setting.BACKUP_LATEST_DELAY, OperatorPolicy::duration, BackupPolicy::latestDelay);
         keepLast.read(settings, Setting.BACKUP_KEEP_LAST, Integer::valueOf, BackupPolicy::keepLast);
         keepFor.read(settings, Setting.BACKUP_KEEP_FOR, OperatorPolicy::age, BackupPolicy::keepFor);
-        daily.read(settings, Setting.BACKUP_KEEP_DAILY, Integer::valueOf, BackupPolicy::keepDaily);
-        weekly.read(settings, Setting.BACKUP_KEEP_WEEKLY, Integer::valueOf, BackupPolicy::keepWeekly);
-        monthly.read(settings, Setting.BACKUP_KEEP_MONTHLY, Integer::valueOf, BackupPolicy::keepMonthly);
-        yearly.read(settings, Setting.BACKUP_KEEP_YEARLY, Integer::valueOf, BackupPolicy::keepYearly);
+        for (KeepSetting period : KeepSetting.periods()) {
+            periods.computeIfAbsent(period, any -> new Value<>())
+                    .read(settings, period.setting(), text -> text, period::addTo);
+        }
         seriesLength.read(settings, Setting.BACKUP_INCREMENTAL, Integer::valueOf, BackupPolicy::incremental);
-        settings.ifSet(
-                Setting.BACKUP_PAUSED, word -> paused = !TypedValues.is(word, "none") && OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.BACKUP_PAUSED, word -> paused = !TypedValues.is(word, "none") && TypedValues.flag(word));
     }
 
     /** Times and an interval replace each other. */
@@ -90,6 +87,10 @@ final class OperatorPolicy {
         }
     }
 
+    boolean isEmpty() {
+        return given.isEmpty();
+    }
+
     boolean paused() {
         return paused;
     }
@@ -105,7 +106,7 @@ final class OperatorPolicy {
      * @throws IllegalArgumentException if it is not clear which location is meant, or the values do not fit together
      */
     BackupPolicies applyTo(List<BackupPolicy> ofHost, List<Location> roots) {
-        if (given.isEmpty()) {
+        if (isEmpty()) {
             return new BackupPolicies(ofHost, paused, Optional.empty());
         }
         String names = String.join(", ", given);
@@ -140,8 +141,7 @@ final class OperatorPolicy {
     /** Returns a policy with the operator's values in place of its own. */
     BackupPolicy change(BackupPolicy code, String where) {
         PlannedTimes times = code.times();
-        KeptPeriods periods = code.keepPeriods();
-        return new BackupPolicy(
+        BackupPolicy policy = new BackupPolicy(
                 where,
                 code.rule(),
                 every.over(code.backupInterval()),
@@ -158,11 +158,13 @@ final class OperatorPolicy {
                         verifyAt.over(times.verifications()),
                         proveAt.over(times.rehearsals()),
                         latestDelay.over(times.latestDelay())),
-                new KeptPeriods(
-                        daily.over(periods.daily(), 0),
-                        weekly.over(periods.weekly(), 0),
-                        monthly.over(periods.monthly(), 0),
-                        yearly.over(periods.yearly(), 0)));
+                code.keepPeriods());
+        for (Map.Entry<KeepSetting, Value<String>> period : periods.entrySet()) {
+            if (period.getValue().isSet) {
+                policy = period.getKey().addTo(policy, period.getValue().value.orElse("0"));
+            }
+        }
+        return policy;
     }
 
     private static OptionalInt count(Value<Integer> count, OptionalInt ofCode) {
@@ -205,14 +207,14 @@ final class OperatorPolicy {
         /**
          * Returns whether these settings have a value other than {@code none}.
          *
-         * @param setter of the policy, which checks the value while the error can still name the setting
+         * @param setter is tried on a sample policy, so that a bad value fails while the error can still name the setting
          */
         boolean read(
                 Settings settings, Setting setting, Function<String, T> parser, BiConsumer<BackupPolicy, T> setter) {
             settings.ifSet(setting, text -> {
                 set(TypedValues.is(text, "none") ? Optional.empty() : Optional.of(parser.apply(text)));
                 value.ifPresent(parsed -> setter.accept(BackupPolicy.at("s3://example"), parsed));
-                given.add(setting.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+                given.add(BackupSettings.name(setting));
             });
             return settings.value(setting).isPresent() && value.isPresent();
         }

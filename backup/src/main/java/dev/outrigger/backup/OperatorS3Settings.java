@@ -3,13 +3,12 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
-import dev.outrigger.text.TypedValues;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What an operator has set of the connection to an object store. Immutable. */
+/** The operator's settings for the connection to an object store. Immutable. */
 record OperatorS3Settings(Settings settings) {
 
     /** Returns a copy in which the operator's values replace those of the code. */
@@ -37,11 +36,6 @@ record OperatorS3Settings(Settings settings) {
                 .filter(field -> !codeWins || field.ofCode().isEmpty())
                 .forEach(field -> settings.ifSet(field.setting(), field.setter()));
         return s3.build();
-    }
-
-    /** Reads {@code true} or {@code false}, in any case. */
-    static boolean flag(String word) {
-        return TypedValues.flag(word);
     }
 
     private record Field(Setting setting, Optional<?> ofCode, Consumer<String> setter) {}

@@ -51,7 +51,10 @@ final class SettingsInEffect {
         return keys;
     }
 
-    /** Tells whether the given value of a setting is in effect. One that is not valid never is. Not for the identity file. */
+    /**
+     * Tells whether the given value of a setting is in effect. An invalid value never is. For the identity file, whose keys can change while the
+     * node runs, ask {@link #keys()} instead.
+     */
     boolean has(Setting setting, BackupSettings given) {
         try {
             return has(setting, given.values().getOrDefault(setting, ""), given);
@@ -67,13 +70,13 @@ final class SettingsInEffect {
             case BACKUP_ONLY_READ -> locations(alone, setting).equals(onlyRead);
             case BACKUP_LOCATION -> TypedValues.is(text, "none") || isLocation(Location.parse(text));
             case BACKUP_PAUSED -> operatorPolicy(List.of(alone)).paused() == policies.pauseSet();
-            case BACKUP_WAIT_FOR_RESTORE -> OperatorS3Settings.flag(text) == waitForRestore;
+            case BACKUP_WAIT_FOR_RESTORE -> TypedValues.flag(text) == waitForRestore;
             case BACKUP_BYTES_PER_SECOND -> OperatorRate.parse(text).equals(bytesPerSecond);
             case BACKUP_PARALLEL_SHARDS -> Integer.parseInt(text.strip()) == parallelShards;
-            case ALLOW_UNCONDITIONAL_STORE -> OperatorS3Settings.flag(text) == s3.unconditionalAllowed();
+            case ALLOW_UNCONDITIONAL_STORE -> TypedValues.flag(text) == s3.unconditionalAllowed();
             case S3_ENDPOINT, S3_REGION, S3_ENCRYPTION, S3_KMS_KEY, S3_STORAGE_CLASS, S3_IGNORED_LIFECYCLE_RULE ->
                 meaning(new OperatorS3Settings(alone).replace(s3)).equals(meaning(s3));
-            case BACKUP_ALLOW_CLEAR -> OperatorS3Settings.flag(text) == keys.clearAllowed();
+            case BACKUP_ALLOW_CLEAR -> TypedValues.flag(text) == keys.clearAllowed();
             case BACKUP_ACCEPT_UNSIGNED,
                     BACKUP_SIGNING_KEY_FILE,
                     BACKUP_ACCEPT_SIGNING_KEY_FILE,
@@ -81,30 +84,9 @@ final class SettingsInEffect {
             case BACKUP_AT, BACKUP_EVERY ->
                 isInPolicies(
                         given.sources().stream().map(SettingsInEffect::schedule).toList(), given);
-            case BACKUP_TIME_ZONE,
-                    BACKUP_VERIFY_AT,
-                    BACKUP_PROVE_AT,
-                    BACKUP_RANDOM_DELAY,
-                    BACKUP_LATEST_DELAY,
-                    BACKUP_KEEP_LAST,
-                    BACKUP_KEEP_FOR,
-                    BACKUP_KEEP_DAILY,
-                    BACKUP_KEEP_WEEKLY,
-                    BACKUP_KEEP_MONTHLY,
-                    BACKUP_KEEP_YEARLY,
-                    BACKUP_INCREMENTAL -> isInPolicies(List.of(alone), given);
-            case BACKUP_IDENTITY_FILE,
-                    ADDRESS,
-                    PORT,
-                    DRAIN_SECONDS,
-                    LIVENESS_GRACE,
-                    TOKEN_FILE,
-                    CERTIFICATE_FILE,
-                    KEY_FILE,
-                    ALLOWED_ADDRESSES,
-                    TRUSTED_PROXIES,
-                    HOST_NAMES,
-                    METRICS_FEATURES -> throw new IllegalStateException(setting + " is not compared here");
+            // Not a list of cases, since the enum also has the settings of the sidecar, which this module must not
+            // know.
+            default -> isInPolicies(List.of(alone), given);
         };
     }
 
@@ -152,8 +134,10 @@ final class SettingsInEffect {
 
     private boolean isInPolicies(List<Settings> sources, BackupSettings given) {
         OperatorPolicy operator = operatorPolicy(sources);
-        return policiesMeantBy(given).stream()
-                .allMatch(policy -> meanTheSame(operator.change(policy, policy.location()), policy));
+        // A setting that the policy does not read would change nothing, and so would always seem to be in effect.
+        return !operator.isEmpty()
+                && policiesMeantBy(given).stream()
+                        .allMatch(policy -> meanTheSame(operator.change(policy, policy.location()), policy));
     }
 
     /** Returns the locations of the policies with which the given settings are compared. */
@@ -161,7 +145,7 @@ final class SettingsInEffect {
         return policiesMeantBy(given).stream().map(BackupPolicy::location).collect(Collectors.toSet());
     }
 
-    /** Returns the policy at the given location, or else all. A policy that sets nothing stands for none. */
+    /** Returns the policy at the given location, or else all. If the host has no policy, returns one that sets nothing. */
     private List<BackupPolicy> policiesMeantBy(BackupSettings given) {
         return Optional.ofNullable(given.values().get(Setting.BACKUP_LOCATION))
                 .flatMap(Location::tryParse)

@@ -1,6 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.repository.context.Safeguards;
+import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.ops.internal.BackupSettings;
@@ -67,9 +68,8 @@ final class UnusedSettings implements HealthCheck {
 
     private static Optional<String> retentionStop(Set<Setting> differing) {
         List<Setting> ofRetention = differing.stream()
-                .filter(setting -> setting.name().startsWith("BACKUP_KEEP_")
-                        || setting == Setting.BACKUP_TIME_ZONE
-                        || setting == Setting.BACKUP_PAUSED)
+                .filter(setting ->
+                        KeepSetting.named(BackupSettings.name(setting)).isPresent() || setting == Setting.BACKUP_PAUSED)
                 .toList();
         return ofRetention.isEmpty()
                 ? Optional.empty()

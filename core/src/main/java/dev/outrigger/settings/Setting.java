@@ -5,6 +5,9 @@ import java.util.Locale;
 /**
  * A setting that can come from outside the code. Maps and files name it in lower case with hyphens ({@code token-file}), the environment in
  * upper case with a prefix ({@code OUTRIGGER_TOKEN_FILE}).
+ *
+ * <p>The name also says who applies a setting. {@code BackupsBuilder} applies those that begin with {@code BACKUP_} or {@code S3_}, and
+ * {@link #ALLOW_UNCONDITIONAL_STORE}. {@code OpsSidecarBuilder} applies all others.
  */
 public enum Setting {
     /** The main address to listen on. */
@@ -29,25 +32,18 @@ public enum Setting {
     BACKUP_ROOTS("file:///directory or s3://bucket/prefix, separated by commas"),
     /** What {@code /metrics} offers beyond its default formats and names. */
     METRICS_FEATURES("protobuf and utf8-names, separated by commas, or none"),
-
     /** The locations at which this node writes no backups. */
     BACKUP_ONLY_READ("file:///directory or s3://bucket/prefix, separated by commas"),
-
     /** Whether stores without conditional writes are accepted. */
     ALLOW_UNCONDITIONAL_STORE("true or false"),
-
     /** The address of an object store other than Amazon S3. */
     S3_ENDPOINT("a URL such as https://host:9000"),
-
     /** The region of the buckets. */
     S3_REGION("a region such as eu-central-1"),
-
     /** The server-side encryption that each write asks for. */
     S3_ENCRYPTION("AES256, aws:kms or aws:kms:dsse"),
-
     /** The KMS key of server-side encryption. */
     S3_KMS_KEY("the ARN of a key"),
-
     /** The storage class of archives. */
     S3_STORAGE_CLASS("a name such as STANDARD_IA"),
     /** Whether a node without recipients makes unencrypted backups where encryption was in use. */

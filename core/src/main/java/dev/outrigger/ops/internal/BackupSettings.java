@@ -27,7 +27,7 @@ public record BackupSettings(List<Settings> sources) {
     /** The check that fails while one of these settings has no effect. */
     public static final String CHECK = "backup-settings";
 
-    /** The timeout is longer than that of reading two key files. */
+    /** The check may read two key files, so its timeout is longer than both of theirs together. */
     public static final CheckOptions OPTIONS =
             CheckOptions.readiness().nonCritical().timeout(Duration.ofSeconds(15));
 
@@ -58,7 +58,8 @@ public record BackupSettings(List<Settings> sources) {
         return values;
     }
 
-    private static boolean isOfBackups(Setting setting) {
+    /** Tells whether the module {@code backup} applies a setting. The name decides, and the sidecar applies all other settings. */
+    public static boolean isOfBackups(Setting setting) {
         return setting.name().startsWith("BACKUP_")
                 || setting.name().startsWith("S3_")
                 || setting == Setting.ALLOW_UNCONDITIONAL_STORE;

@@ -46,6 +46,7 @@ final class AgentSettings {
 
     private static final Map<String, String> DEFAULTS_OF_EXPORTER = Map.of("address", "0.0.0.0");
 
+    /** Repeats the rule that {@link Setting} documents, since the library's public API has no method for it. */
     private static final Pattern OF_BACKUPS = Pattern.compile("(backup|s3)-.*|allow-unconditional-store");
 
     /** For JMX such a space belongs to the key, so the pattern would match nothing. */

@@ -2,10 +2,13 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.base.calendar.DurationText;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.text.TypedValues;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,27 +16,32 @@ import java.util.stream.Stream;
 
 /** The settings of an operator that decide which backups stay. Their values are texts that the settings accept, in one spelling each. */
 public enum KeepSetting {
-    LAST("backup-keep-last"),
-    FOR("backup-keep-for"),
-    DAILY("backup-keep-daily"),
-    WEEKLY("backup-keep-weekly"),
-    MONTHLY("backup-keep-monthly"),
-    YEARLY("backup-keep-yearly"),
-    TIME_ZONE("backup-time-zone");
+    LAST(Setting.BACKUP_KEEP_LAST),
+    FOR(Setting.BACKUP_KEEP_FOR),
+    DAILY(Setting.BACKUP_KEEP_DAILY),
+    WEEKLY(Setting.BACKUP_KEEP_WEEKLY),
+    MONTHLY(Setting.BACKUP_KEEP_MONTHLY),
+    YEARLY(Setting.BACKUP_KEEP_YEARLY),
+    TIME_ZONE(Setting.BACKUP_TIME_ZONE);
 
     static final String NONE = "none";
 
     private static final String UTC = "UTC";
 
-    private final String key;
+    private final Setting setting;
 
-    KeepSetting(String key) {
-        this.key = key;
+    KeepSetting(Setting setting) {
+        this.setting = setting;
+    }
+
+    /** Returns the settings whose value is a number of calendar periods, such as days. */
+    public static Set<KeepSetting> periods() {
+        return EnumSet.complementOf(EnumSet.of(LAST, FOR, TIME_ZONE));
     }
 
     /** Returns the setting with a name such as {@code backup-keep-last}. */
     public static Optional<KeepSetting> named(String key) {
-        return Stream.of(values()).filter(setting -> setting.key.equals(key)).findFirst();
+        return Stream.of(values()).filter(setting -> setting.key().equals(key)).findFirst();
     }
 
     /** Returns the settings with these names, and ignores the names of other settings. */
@@ -41,9 +49,13 @@ public enum KeepSetting {
         return keys.stream().flatMap(key -> named(key).stream()).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the name that an operator types. */
+    public Setting setting() {
+        return setting;
+    }
+
+    /** Returns the name that an operator types, which is also the name in a {@link KeepRecord}. */
     public String key() {
-        return key;
+        return BackupSettings.name(setting);
     }
 
     /** Returns the value of a policy that does not have this setting. */
@@ -69,11 +81,11 @@ public enum KeepSetting {
     }
 
     /**
-     * Adds a value to a policy that does not have this setting.
+     * Returns a policy with this value. The default value changes nothing, so it cannot remove a value that the policy has.
      *
      * @throws IllegalArgumentException if the value is not valid
      */
-    BackupPolicy addTo(BackupPolicy policy, String value) {
+    public BackupPolicy addTo(BackupPolicy policy, String value) {
         if (value.equals(defaultValue())) {
             return policy;
         }
