@@ -84,7 +84,7 @@ public final class OpsSidecar implements AutoCloseable {
      * @throws IllegalArgumentException if it is blank, too long or not printable
      */
     public static OpsSidecarBuilder builder(String nodeId) {
-        return new OpsSidecarBuilder(nodeId);
+        return new OpsSidecarBuilder(new SidecarConfig(nodeId));
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.StorageUsage;
@@ -22,9 +23,11 @@ import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.admin.MaintenanceRoutes;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.secrets.SecretStore;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
+import dev.outrigger.text.TypedValues;
 import io.netty.channel.EventLoopGroup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,8 +58,8 @@ public final class OpsSidecarBuilder implements Registrar {
 
     private final SidecarConfig config;
 
-    OpsSidecarBuilder(String nodeId) {
-        this.config = new SidecarConfig(nodeId);
+    OpsSidecarBuilder(SidecarConfig config) {
+        this.config = config;
     }
 
     /**
@@ -77,8 +80,62 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws dev.outrigger.file.UnusableFileException if the settings name a token file that cannot be used
      */
     public OpsSidecarBuilder settings(Settings settings) {
-        SidecarSettings.apply(settings, config);
+        settings.ifSet(Setting.ADDRESS, host -> listen(host, config.address.getPort()));
+        settings.ifSet(
+                Setting.PORT, port -> listen(config.address.getAddress().getHostAddress(), Integer.parseInt(port)));
+        settings.ifSet(
+                Setting.DRAIN_SECONDS,
+                text -> drainDelay(TypedValues.duration(text)
+                        .filter(delay -> delay.toSeconds() <= Integer.MAX_VALUE)
+                        .orElseThrow(IllegalArgumentException::new)));
+        settings.ifSet(Setting.LIVENESS_GRACE, text -> livenessGrace(durationWithUnit(text)));
+        settings.ifSet(Setting.TOKEN_FILE, file -> auth(BearerAuth.fromFile(Path.of(file))));
+        applyCertificate(settings);
+        settings.ifListed(Setting.ALLOWED_ADDRESSES, ranges -> {
+            config.access.allowed.clear();
+            config.access.allow(ranges);
+        });
+        settings.ifListed(Setting.TRUSTED_PROXIES, ranges -> {
+            config.access.trustedProxies.clear();
+            config.access.trustProxies(ranges);
+        });
+        settings.ifListed(Setting.HOST_NAMES, names -> {
+            config.access.hostNames.clear();
+            config.access.addHostNames(names);
+        });
+        settings.ifListed(Setting.METRICS_FEATURES, names -> {
+            config.metricsFeatures.clear();
+            if (names.size() != 1 || !TypedValues.is(names.get(0), "none")) {
+                names.forEach(name -> metricsFeature(TypedValues.constant(name, MetricsFeature.values())
+                        .orElseThrow(IllegalArgumentException::new)));
+            }
+        });
+        config.operatorSettings.add(settings);
         return this;
+    }
+
+    /** Reads a duration, or {@code none} as zero. It requires a unit, since a 30 that means minutes would be read as seconds. */
+    private static Duration durationWithUnit(String text) {
+        if (TypedValues.is(text, "none")) {
+            return Duration.ZERO;
+        }
+        return TypedValues.duration(text)
+                .filter(limit -> limit.isZero() || !text.strip().matches("\\+?\\d+"))
+                .orElseThrow(IllegalArgumentException::new);
+    }
+
+    /** The rules for certificates of clients stay as the code has set them. */
+    private void applyCertificate(Settings settings) {
+        settings.ifSet(Setting.CERTIFICATE_FILE, certificate -> {
+            Path key = settings.value(Setting.KEY_FILE).map(Path::of).orElseThrow(IllegalArgumentException::new);
+            Tls tls = Tls.pem(Path.of(certificate), key);
+            config.setTls(config.access.tls.map(tls::withClientsOf).orElse(tls));
+        });
+        settings.ifSet(Setting.KEY_FILE, key -> {
+            if (settings.value(Setting.CERTIFICATE_FILE).isEmpty()) {
+                throw new IllegalArgumentException();
+            }
+        });
     }
 
     /**

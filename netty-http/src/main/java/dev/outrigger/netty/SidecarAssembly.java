@@ -247,6 +247,7 @@ final class SidecarAssembly {
         List<ListenerConfig> listenerConfigs = new ArrayList<>();
         for (OpenListener open : listeners) {
             ServerContext serverContext = new ServerContext(
+                    config.limits,
                     new ConnectionRegistry(open.listener().maxConnections()),
                     new AuditBacklog(open.listener().maxConnections()),
                     unreadBodies,

@@ -17,6 +17,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.StorageUsage;
+import dev.outrigger.netty.internal.http1.HttpLimits;
 import dev.outrigger.netty.internal.server.BindAddress;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.ops.Registrar.ShutdownHook;
@@ -46,7 +47,7 @@ import java.util.regex.Pattern;
 /** The settings of a sidecar, with their defaults. Each value is checked before it is set. Used by one thread. */
 final class SidecarConfig {
 
-    /** Each connection needs memory. */
+    /** The limit for all addresses together. It bounds the memory that clients can take from the host. */
     static final int MAX_CONNECTIONS = 256;
 
     private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
@@ -80,6 +81,7 @@ final class SidecarConfig {
     boolean clientStatsEnabled = true;
     boolean statusPageEnabled = true;
     List<String> charts = List.of();
+    HttpLimits limits = HttpLimits.DEFAULT;
     Duration drainDelay = Duration.ofSeconds(16);
     Optional<ClusterMembership> cluster = Optional.empty();
     PeerCredentials peerCredentials = PeerCredentials.none();

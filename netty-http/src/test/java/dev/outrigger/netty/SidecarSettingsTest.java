@@ -59,7 +59,7 @@ final class SidecarSettingsTest {
                 directory.resolve("node.properties"),
                 "port=9100\ndrain-seconds=" + delay + "\nallowed-addresses=127.0.0.1, 10.0.0.0/8,\n");
 
-        SidecarSettings.apply(Settings.fromFile(file), config);
+        new OpsSidecarBuilder(config).settings(Settings.fromFile(file));
 
         assertThat(config.address.getPort()).isEqualTo(9100);
         assertThat(config.drainDelay).isEqualTo(Duration.ofSeconds(30));
@@ -123,6 +123,6 @@ final class SidecarSettingsTest {
     }
 
     private void apply(Map<String, String> settings) {
-        SidecarSettings.apply(Settings.of(settings), config);
+        new OpsSidecarBuilder(config).settings(Settings.of(settings));
     }
 }

@@ -36,8 +36,8 @@ class FiguresTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "2\nminutes<!--ClientTimeouts.IDLE_NANOS-->",
-                "65,536 bytes<!--HttpConnection.MAX_BODY_BYTES-->",
+                "2\nminutes<!--HttpLimits.IDLE_NANOS-->",
+                "65,536 bytes<!--HttpLimits.MAX_BODY_BYTES-->",
                 "10 s<!--S3Settings.Builder.connectTimeout-->",
                 "1 day<!--BackupsBuilder.maxWait-->",
                 "9180<!--AgentSettings.DEFAULTS.port-->",
@@ -50,10 +50,10 @@ class FiguresTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "3 minutes<!--ClientTimeouts.IDLE_NANOS-->",
-                "0.2 minutes<!--ClientTimeouts.IDLE_NANOS-->",
-                "two minutes<!--ClientTimeouts.IDLE_NANOS-->",
-                "2 minutes<!--ClientTimeouts.MISSING-->",
+                "3 minutes<!--HttpLimits.IDLE_NANOS-->",
+                "0.2 minutes<!--HttpLimits.IDLE_NANOS-->",
+                "two minutes<!--HttpLimits.IDLE_NANOS-->",
+                "2 minutes<!--HttpLimits.MISSING-->",
                 "2 minutes<!--Missing.timeout-->"
             })
     void eachWrongOrUnreadableFigureIsReported(String text) {

@@ -22,11 +22,8 @@ public final class RequestParser {
 
     private static final int MAX_REQUEST_LINE_BYTES = MAX_TARGET_BYTES + METHOD_AND_VERSION_BYTES;
 
-    /** A larger header, or one with more fields, gets a 431. */
-    private static final int MAX_HEADER_BYTES = 16 * 1024;
-
+    /** A header with more fields gets a 431. */
     private static final int MAX_FIELDS = 100;
-    private static final int MAX_HEAD_BYTES = MAX_REQUEST_LINE_BYTES + MAX_HEADER_BYTES;
 
     private static final byte LF = '\n';
     private static final byte[] GET = Ascii.bytes("GET");
@@ -34,6 +31,7 @@ public final class RequestParser {
 
     private final FramingHeaders framing = new FramingHeaders();
     private final RequestIds requestIds;
+    private final HttpLimits limits;
     private RequestHead head;
 
     private int emptyLineBytes;
@@ -41,8 +39,9 @@ public final class RequestParser {
     private int lineStart;
     private int headerStart;
 
-    public RequestParser(RequestIds ids) {
+    public RequestParser(RequestIds ids, HttpLimits limits) {
         this.requestIds = ids;
+        this.limits = limits;
         this.head = new RequestHead(ids);
         reset();
     }
@@ -89,7 +88,7 @@ public final class RequestParser {
         if (scanned == 0 && !skipEmptyLine(input)) {
             return false;
         }
-        int count = Math.min(input.readableBytes(), MAX_HEAD_BYTES - head.length());
+        int count = Math.min(input.readableBytes(), MAX_REQUEST_LINE_BYTES + limits.maxHeaderBytes() - head.length());
         byte[] bytes = head.ensureCapacity(count);
         input.readBytes(bytes, head.length(), count);
         head.grow(count);
@@ -141,8 +140,8 @@ public final class RequestParser {
             boolean longMethod = indexOf(head.bytes(), (byte) ' ', 0, METHOD_AND_VERSION_BYTES) < 0;
             throw longMethod ? ProtocolErrors.unknownMethod() : ProtocolErrors.targetTooLong(MAX_TARGET_BYTES);
         }
-        if (headerStart > 0 && end - headerStart >= MAX_HEADER_BYTES) {
-            throw ProtocolErrors.headerTooLarge(MAX_HEADER_BYTES + " bytes");
+        if (headerStart > 0 && end - headerStart >= limits.maxHeaderBytes()) {
+            throw ProtocolErrors.headerTooLarge(limits.maxHeaderBytes() + " bytes");
         }
     }
 

@@ -2,8 +2,7 @@
  * The HTTP/1.1 codec: parses requests strictly and encodes responses. Independent of routes.
  *
  * <p>Netty's {@code HttpServerCodec} is not used, because it allocates objects that a probe does not need. It also
- * accepts ambiguous requests, such as folded lines and repeated lengths. Rejecting those would mean parsing each header
- * twice.
+ * accepts ambiguous requests, such as those with folded lines. Rejecting them would mean parsing each header twice.
  */
 @NullMarked
 package dev.outrigger.netty.internal.http1;

@@ -1,5 +1,8 @@
 package dev.outrigger.netty.internal.server;
 
+import dev.outrigger.netty.internal.http1.HttpLimits;
+import java.util.concurrent.TimeUnit;
+
 /**
  * The state of a connection.
  *
@@ -25,6 +28,9 @@ enum ConnectionState {
     LINGERING,
     CLOSED;
 
+    /** How long input is discarded after an error response, so that the client can read the response. */
+    static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final int MAX_READ_AHEAD_BYTES = 16 * 1024;
 
     /** Returns whether received bytes are parsed now. */
@@ -39,6 +45,17 @@ enum ConnectionState {
             case HANDLING, SENDING -> unreadBytes < MAX_READ_AHEAD_BYTES;
             case LINGERING -> true;
             case CLOSING, CLOSED -> false;
+        };
+    }
+
+    /** Returns how long a connection may stay in this state. Handlers have no time limit. */
+    long timeoutNanos(HttpLimits limits, boolean isFirstRequest) {
+        return switch (this) {
+            case IDLE -> isFirstRequest ? limits.headerNanos() : limits.idleNanos();
+            case HEAD -> limits.headerNanos();
+            case BODY -> limits.bodyNanos();
+            case LINGERING -> LINGER_NANOS;
+            case HANDLING, SENDING, CLOSING, CLOSED -> Long.MAX_VALUE;
         };
     }
 }

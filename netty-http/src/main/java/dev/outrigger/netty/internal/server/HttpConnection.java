@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final Log LOG = Log.of("outrigger.http");
-    private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final ServerContext context;
     private final ConnectionRegistry connections;
@@ -60,11 +59,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.receiveBuffer = new ReceiveBuffer(channel);
         this.sendBuffer = new SendBuffer(channel, context.clock());
-        this.parser = new RequestParser(context.requestIds());
+        this.parser = new RequestParser(context.requestIds(), context.limits());
         this.exchange = new HttpExchange(context, sendBuffer, peer);
         this.closer = new ConnectionCloser(channel);
         this.responseWriter = new ResponseWriter(this, context, channel, parser, sendBuffer, exchange, closer);
-        this.slowReaderDetector = new SlowReaderDetector(sendBuffer);
+        this.slowReaderDetector =
+                new SlowReaderDetector(sendBuffer, context.limits().responseNanos());
         this.peer = peer;
         this.invoker = new HandlerInvoker(context, channel, responseWriter);
         this.stateSinceNanos = context.clock().nanos();
@@ -222,7 +222,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void expectBody(FramingHeaders framing) {
         enterState(ConnectionState.BODY);
         try {
-            bodyParser = new BodyParser(framing, MAX_BODY_BYTES);
+            bodyParser = new BodyParser(framing, context.limits().maxBodyBytes());
         } catch (ProblemException e) {
             reject(e.problem());
             return;
@@ -337,7 +337,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     boolean checkTimeouts(long nowNanos) {
         ConnectionTasks.run(channel, () -> closeIfTooSlow(nowNanos));
         long untilSlowTick = nowNanos + Ticker.MAX_STEP_NANOS - stateSinceNanos;
-        return isInUse() || ClientTimeouts.isExceeded(state, !hasReceivedRequest, untilSlowTick);
+        return isInUse() || untilSlowTick > state.timeoutNanos(context.limits(), !hasReceivedRequest);
     }
 
     private boolean isInUse() {
@@ -345,7 +345,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void closeIfTooSlow(long nowNanos) {
-        if (ClientTimeouts.isExceeded(state, !hasReceivedRequest, nowNanos - stateSinceNanos)) {
+        if (nowNanos - stateSinceNanos > state.timeoutNanos(context.limits(), !hasReceivedRequest)) {
             timedOut();
         }
         responseWriter.tick(nowNanos);

@@ -34,7 +34,7 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        channel.eventLoop().schedule(() -> channel.close(), ClientTimeouts.LINGER_NANOS, TimeUnit.NANOSECONDS);
+        channel.eventLoop().schedule(() -> channel.close(), ConnectionState.LINGER_NANOS, TimeUnit.NANOSECONDS);
     }
 
     @Override

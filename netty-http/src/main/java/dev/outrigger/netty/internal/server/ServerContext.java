@@ -1,11 +1,13 @@
 package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.netty.internal.dispatch.Dispatcher;
+import dev.outrigger.netty.internal.http1.HttpLimits;
 import dev.outrigger.netty.internal.http1.RequestIds;
 
 /**
  * The objects that all connections to one address of a server share.
  *
+ * @param limits the time and size limits for clients
  * @param connections the open connections
  * @param auditBacklog the audit events that wait for room in the log
  * @param unreadBodies the large responses that wait for clients
@@ -17,6 +19,7 @@ import dev.outrigger.netty.internal.http1.RequestIds;
  * @param requestRecorder records requests in metrics and logs
  */
 public record ServerContext(
+        HttpLimits limits,
         ConnectionRegistry connections,
         AuditBacklog auditBacklog,
         UnreadBodies unreadBodies,

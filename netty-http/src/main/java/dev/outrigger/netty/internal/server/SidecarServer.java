@@ -97,7 +97,6 @@ public final class SidecarServer {
                 AccessEvent.class,
                 CallerInfo.class,
                 ClientStats.class,
-                ClientTimeouts.class,
                 ConnectionCloser.class,
                 ConnectionState.class,
                 ConnectionTasks.class,

@@ -1,19 +1,26 @@
 package dev.outrigger.netty.internal.server;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Detects clients that read a response too slowly. The time limit grows with the number of bytes that the client has read. A
  * large response over a slow line is therefore allowed, and a client that hardly reads cannot hold memory for long.
  */
 final class SlowReaderDetector {
 
+    /** The time limit grows by one second whenever the client has read this many bytes. */
+    private static final int RESPONSE_BYTES_PER_SECOND = 16 * 1024;
+
     private final SendBuffer sendBuffer;
+    private final long responseNanos;
     private boolean watching;
     private long elapsedNanos;
     private long lastCheckNanos;
     private long sentBytesBefore;
 
-    SlowReaderDetector(SendBuffer sendBuffer) {
+    SlowReaderDetector(SendBuffer sendBuffer, long responseNanos) {
         this.sendBuffer = sendBuffer;
+        this.responseNanos = responseNanos;
     }
 
     /**
@@ -34,6 +41,7 @@ final class SlowReaderDetector {
             elapsedNanos += nowNanos - lastCheckNanos;
         }
         lastCheckNanos = nowNanos;
-        return elapsedNanos > ClientTimeouts.responseNanos(sendBuffer.sentBytes() - sentBytesBefore);
+        long readBytes = sendBuffer.sentBytes() - sentBytesBefore;
+        return elapsedNanos > responseNanos + TimeUnit.SECONDS.toNanos(readBytes) / RESPONSE_BYTES_PER_SECOND;
     }
 }

@@ -72,7 +72,7 @@ final class ParserFuzzTest {
 
     /** Returns the body, or {@link #REFUSED} if the request is refused or not complete. */
     private static String parse(ByteBuf input) {
-        RequestParser parser = new RequestParser(new RequestIds());
+        RequestParser parser = new RequestParser(new RequestIds(), HttpLimits.DEFAULT);
         try {
             if (!input.isReadable() || !parser.parse(input)) {
                 return REFUSED;

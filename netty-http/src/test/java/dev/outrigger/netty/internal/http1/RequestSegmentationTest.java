@@ -56,7 +56,7 @@ final class RequestSegmentationTest {
     /** Parses the head and the body of one request, like a connection. */
     private static final class IncrementalParser {
 
-        private final RequestParser parser = new RequestParser(new RequestIds());
+        private final RequestParser parser = new RequestParser(new RequestIds(), HttpLimits.DEFAULT);
         private BodyParser body;
         private String outcome = "";
 

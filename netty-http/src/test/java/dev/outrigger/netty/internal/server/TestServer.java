@@ -18,6 +18,7 @@ import dev.outrigger.netty.internal.dispatch.AddressFilter;
 import dev.outrigger.netty.internal.dispatch.AuthPolicy;
 import dev.outrigger.netty.internal.dispatch.Dispatcher;
 import dev.outrigger.netty.internal.dispatch.EndpointTable;
+import dev.outrigger.netty.internal.http1.HttpLimits;
 import dev.outrigger.netty.internal.http1.RequestIds;
 import dev.outrigger.netty.internal.tls.TlsSource;
 import dev.outrigger.testing.Systems;
@@ -92,6 +93,7 @@ public final class TestServer implements AutoCloseable {
         EndpointTable endpointTable = new EndpointTable(table, metrics, new AuthPolicy(Set.of(), false));
         this.connections = new ConnectionRegistry(maxConnections);
         ServerContext context = new ServerContext(
+                HttpLimits.DEFAULT,
                 connections,
                 new AuditBacklog(maxConnections),
                 new UnreadBodies(),
