@@ -37,6 +37,7 @@ import dev.outrigger.settings.Settings;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.TypedValues;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -113,8 +114,7 @@ public final class BackupsBuilder {
 
     BackupsBuilder(String nodeId, Product product, BackupSource source, RestoreTarget target, Path state) {
         if (!NODE_ID.matcher(nodeId).matches()) {
-            throw new IllegalArgumentException(
-                    "node id: '" + nodeId + "' (expected: 1 to 128 visible ASCII characters)");
+            throw new InvalidValueException("node id: '" + nodeId + "'", "1 to 128 visible ASCII characters");
         }
         this.nodeId = nodeId;
         this.product = requireNonNull(product, "product");
@@ -434,8 +434,7 @@ public final class BackupsBuilder {
      */
     public BackupsBuilder parallelShards(int count) {
         if (count < 1 || count > MAX_PARALLEL_SHARDS) {
-            throw new IllegalArgumentException(
-                    "parallel shards: " + count + " (expected: 1 to " + MAX_PARALLEL_SHARDS + ")");
+            throw new InvalidValueException("parallel shards: " + count, "1 to " + MAX_PARALLEL_SHARDS);
         }
         parallelShards = count;
         maxParallelRequests = count == 1 ? 1 : Integer.MAX_VALUE;
@@ -453,8 +452,7 @@ public final class BackupsBuilder {
      */
     public BackupsBuilder compressionLevel(int level) {
         if (level < 1 || level > MAX_COMPRESSION_LEVEL) {
-            throw new IllegalArgumentException(
-                    "compression level: " + level + " (expected: 1 to " + MAX_COMPRESSION_LEVEL + ")");
+            throw new InvalidValueException("compression level: " + level, "1 to " + MAX_COMPRESSION_LEVEL);
         }
         compression = new Compression(level, compression.workers());
         return this;
@@ -575,7 +573,7 @@ public final class BackupsBuilder {
         HostTask task = new HostTask(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
         String name = TaskRequest.of(type, "").type(); // validates the type
         if (HostTask.RESERVED_TYPES.contains(name) || hostTasks.putIfAbsent(name, task) != null) {
-            throw new IllegalArgumentException("task type: '" + type + "' (expected: one that is not in use)");
+            throw new InvalidValueException("task type: '" + type + "'", "one that is not in use");
         }
         return this;
     }

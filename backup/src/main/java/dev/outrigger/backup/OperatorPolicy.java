@@ -10,6 +10,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.TypedValues;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -118,15 +119,16 @@ final class OperatorPolicy {
         if (location()
                 .filter(named -> roots.stream().noneMatch(root -> root.contains(named)))
                 .isPresent()) {
-            throw new IllegalArgumentException("backup-location: '" + location().orElseThrow()
-                    + "' (expected: at or under one of the roots " + roots + "; backup-roots replaces them)");
+            throw new InvalidValueException(
+                    "backup-location: '" + location().orElseThrow() + "'",
+                    "at or under one of the roots " + roots + "; backup-roots replaces them");
         }
         String where = location()
                 .map(Location::toString)
                 .or(() -> ofHost.stream().findFirst().map(BackupPolicy::location))
                 .or(() -> roots.size() == 1 ? Optional.of(roots.get(0).toString()) : Optional.empty())
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "backup-location: none (expected: the directory or bucket for " + names + ")"));
+                .orElseThrow(() ->
+                        new InvalidValueException("backup-location: none", "the directory or bucket for " + names));
         BackupPolicy code = ofHost.isEmpty() ? BackupPolicy.at(where) : ofHost.get(0);
         BackupPolicy policy = change(code, where);
         KeepSettings keeping = new KeepSettings(policy, code, KeepSetting.among(given));
@@ -174,7 +176,7 @@ final class OperatorPolicy {
     /** A 12 that means hours would make a backup every 12 seconds, and these would soon replace all older ones. */
     private static Duration duration(String text) {
         if (text.strip().matches("\\+?0*[1-9]\\d*")) {
-            throw new IllegalArgumentException("the unit is not clear (expected: s, m, h or d after the number)");
+            throw new InvalidValueException("the unit is not clear", "s, m, h or d after the number");
         }
         return TypedValues.duration(text).orElseThrow(() -> new IllegalArgumentException("no duration"));
     }
@@ -182,7 +184,7 @@ final class OperatorPolicy {
     /** Other tools read {@code 30} as days and {@code 6m} as months. As seconds and minutes, they would delete nearly all backups. */
     private static Duration age(String text) {
         if (text.strip().matches("\\+?\\d+ ?m?")) {
-            throw new IllegalArgumentException("the unit is not clear (expected: hours or days, such as 36h or 180d)");
+            throw new InvalidValueException("the unit is not clear", "hours or days, such as 36h or 180d");
         }
         return duration(text);
     }

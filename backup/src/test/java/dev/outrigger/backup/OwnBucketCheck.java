@@ -17,6 +17,7 @@ import dev.outrigger.backup.store.s3.TemporaryPrefix;
 import dev.outrigger.http.Method;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.StressRun;
+import dev.outrigger.text.TypedValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -84,7 +85,7 @@ public class OwnBucketCheck extends ObjectStoreContract {
         given.remove("s3-location");
         S3Settings.Builder code = S3Settings.builder();
         Optional.ofNullable(given.remove("s3-path-style"))
-                .map(OperatorS3Settings::flag)
+                .map(TypedValues::flag)
                 .ifPresent(code::pathStyle);
         S3Settings settings = new OperatorS3Settings(Settings.of(given)).replace(code.build());
         if (settings.endpoint().isEmpty()) {

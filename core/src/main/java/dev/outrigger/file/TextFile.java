@@ -1,6 +1,6 @@
 package dev.outrigger.file;
 
-import dev.outrigger.text.IoCause;
+import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class TextFile {
         try {
             lines = TypedText.lines(TypedText.decode(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new UnusableFileException(IoCause.of(e).explain("Cannot read " + file), e);
+            throw new UnusableFileException(FileFailures.explain("Cannot read " + file, e), e);
         }
         for (int i = 0; i < lines.size(); i++) {
             Optional<String> fault = TypedText.fault(lines.get(i));

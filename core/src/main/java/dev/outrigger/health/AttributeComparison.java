@@ -1,5 +1,6 @@
 package dev.outrigger.health;
 
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.TypedValues;
 import java.math.BigDecimal;
 import java.util.List;
@@ -18,14 +19,14 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
 
     AttributeComparison {
         if (attribute.isBlank()) {
-            throw new IllegalArgumentException("attribute: empty (expected: a name such as Value)");
+            throw new InvalidValueException("attribute: empty", "a name such as Value");
         }
     }
 
     /** Demands that the attribute is one of the values if they are wanted, and otherwise that it is none of them. */
     static AttributeComparison oneOf(String attribute, List<Object> values, boolean wanted) {
         if (values.isEmpty()) {
-            throw new IllegalArgumentException("values: none (expected: numbers, booleans or texts)");
+            throw new InvalidValueException("values: none", "numbers, booleans or texts");
         }
         List<String> texts = values.stream().map(AttributeComparison::text).toList();
         return new AttributeComparison(attribute, (wanted ? "be " : "not be ") + String.join(" or ", texts), seen -> {
@@ -39,8 +40,8 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
 
     /** Demands a number. The test gets the result of comparing that number with the limit. */
     static AttributeComparison withLimit(String attribute, String operator, Number limit, IntPredicate test) {
-        BigDecimal exact = number(limit)
-                .orElseThrow(() -> new IllegalArgumentException("limit: " + limit + " (expected: a finite number)"));
+        BigDecimal exact =
+                number(limit).orElseThrow(() -> new InvalidValueException("limit: " + limit, "a finite number"));
         return new AttributeComparison(
                 attribute,
                 "be " + operator + " " + limit,

@@ -2,6 +2,7 @@ package dev.outrigger.health;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.ObjectNames;
 import dev.outrigger.text.Sentences;
 import java.lang.management.ManagementFactory;
@@ -78,7 +79,7 @@ public final class JmxCheck implements HealthCheck {
 
     private static List<ObjectName> parse(String... patterns) {
         if (patterns.length == 0) {
-            throw new IllegalArgumentException("patterns: none (expected: object names such as java.lang:*)");
+            throw new InvalidValueException("patterns: none", "object names such as java.lang:*");
         }
         return Stream.of(patterns).map(ObjectNames::typed).toList();
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.http;
 
+import dev.outrigger.text.InvalidValueException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -51,15 +52,13 @@ public final class IpAddress {
      */
     public static IpAddress parse(String text) {
         IpAddress address = tryParse(text)
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "address: '" + text
-                                        + "' (expected: four decimal numbers without leading zeros, or an IPv6 address without a zone)"));
+                .orElseThrow(() -> new InvalidValueException(
+                        "address: '" + text + "'",
+                        "four decimal numbers without leading zeros, or an IPv6 address without a zone"));
         String canonical = address.isV4() && text.indexOf(':') >= 0 ? "::ffff:" + address : address.toString();
         // An IPv4-mapped address has a second canonical text, without a dot.
         if (!text.equals(canonical) && !text.equals(formatV6(address.high, address.low))) {
-            throw new IllegalArgumentException(
-                    "address: '" + text + "' (expected: '" + canonical + "', its canonical spelling)");
+            throw new InvalidValueException("address: '" + text + "'", "'" + canonical + "', its canonical spelling");
         }
         return address;
     }

@@ -23,17 +23,17 @@ public enum Setting {
     /** The private key of the certificate, in PEM format. */
     KEY_FILE("a file, and certificate-file too"),
     /** The addresses that may call the main address. */
-    ALLOWED_ADDRESSES("addresses or ranges such as 10.0.0.0/8, separated by commas"),
+    ALLOWED_ADDRESSES("addresses or ranges such as 10.0.0.0/8, separated by commas", Detail.OF_PARSER),
     /** The proxies whose {@code X-Forwarded-For} is read. */
-    TRUSTED_PROXIES("addresses or ranges such as 10.0.0.0/8, separated by commas"),
+    TRUSTED_PROXIES("addresses or ranges such as 10.0.0.0/8, separated by commas", Detail.OF_PARSER),
     /** The names under which browsers may call routes that write. */
-    HOST_NAMES("names without a port, separated by commas"),
+    HOST_NAMES("names without a port, separated by commas", Detail.OF_PARSER),
     /** The locations that backups are allowed at. */
-    BACKUP_ROOTS("file:///directory or s3://bucket/prefix, separated by commas"),
+    BACKUP_ROOTS("file:///directory or s3://bucket/prefix, separated by commas", Detail.OF_PARSER_WITHOUT_VALUE),
     /** What {@code /metrics} offers beyond its default formats and names. */
-    METRICS_FEATURES("protobuf and utf8-names, separated by commas, or none"),
+    METRICS_FEATURES("protobuf and utf8-names, separated by commas, or none", Detail.OF_PARSER),
     /** The locations at which this node writes no backups. */
-    BACKUP_ONLY_READ("file:///directory or s3://bucket/prefix, separated by commas"),
+    BACKUP_ONLY_READ("file:///directory or s3://bucket/prefix, separated by commas", Detail.OF_PARSER),
     /** Whether stores without conditional writes are accepted. */
     ALLOW_UNCONDITIONAL_STORE("true or false"),
     /** The address of an object store other than Amazon S3. */
@@ -49,17 +49,17 @@ public enum Setting {
     /** Whether a node without recipients makes unencrypted backups where encryption was in use. */
     BACKUP_ALLOW_CLEAR("true or false"),
     /** The location of the backup policy. */
-    BACKUP_LOCATION("file:///directory or s3://bucket/prefix"),
+    BACKUP_LOCATION("file:///directory or s3://bucket/prefix", Detail.OF_PARSER),
     /** The times of scheduled backups. */
-    BACKUP_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
+    BACKUP_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none", Detail.OF_PARSER),
     /** The interval of scheduled backups. */
     BACKUP_EVERY("a duration with its unit, such as 6h, or none"),
     /** The time zone of schedules and of retention by the calendar. */
     BACKUP_TIME_ZONE("a time zone such as Europe/Berlin or UTC"),
     /** The times at which all backups are verified. */
-    BACKUP_VERIFY_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
+    BACKUP_VERIFY_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none", Detail.OF_PARSER),
     /** The times at which a test restore runs. */
-    BACKUP_PROVE_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none"),
+    BACKUP_PROVE_AT("a time such as 02:00, a cron expression such as 0 2 * * 1-5, or none", Detail.OF_PARSER),
     /** The largest random delay of a scheduled backup. */
     BACKUP_RANDOM_DELAY("a duration with its unit, such as 10m, or none"),
     /** How late a scheduled job may still begin. */
@@ -67,7 +67,7 @@ public enum Setting {
     /** How many of the newest backups are kept. */
     BACKUP_KEEP_LAST("a whole number >= 1, or none"),
     /** How long all backups are kept. */
-    BACKUP_KEEP_FOR("a duration such as 14d, or none"),
+    BACKUP_KEEP_FOR("a duration such as 14d, or none", Detail.OF_PARSER),
     /** How many daily backups are kept. */
     BACKUP_KEEP_DAILY("a whole number of days >= 0, or none"),
     /** How many weekly backups are kept. */
@@ -93,7 +93,7 @@ public enum Setting {
     /** The file with the key that signs backups. */
     BACKUP_SIGNING_KEY_FILE("a file with a key, or none"),
     /** The files with other keys whose signatures are accepted. */
-    BACKUP_ACCEPT_SIGNING_KEY_FILE("files separated by commas, or none"),
+    BACKUP_ACCEPT_SIGNING_KEY_FILE("files separated by commas, or none", Detail.OF_PARSER),
     /** Whether a node with a signing key restores backups without a signature. */
     BACKUP_ACCEPT_UNSIGNED("true or false"),
     /** The lifecycle rule that deletes no current objects, although the store announces that it does. */
@@ -101,22 +101,33 @@ public enum Setting {
     /** How long a failing liveness check is excused at most when a backup or restore pauses the host. */
     LIVENESS_GRACE("a duration of up to 24h with its unit, such as 30m, or none");
 
+    /** What the error for a bad value adds to the value and to what is expected. */
+    enum Detail {
+        NONE,
+        /** The parser's message, which names the wrong part of a value such as a list. It is left out if the value may have a password. */
+        OF_PARSER,
+        /** The parser's message, which never repeats the value, and so cannot show a password. */
+        OF_PARSER_WITHOUT_VALUE
+    }
+
     private final String expected;
+    private final Detail detail;
 
     Setting(String expected) {
+        this(expected, Detail.NONE);
+    }
+
+    Setting(String expected, Detail detail) {
         this.expected = expected;
+        this.detail = detail;
     }
 
     String expected() {
         return expected;
     }
 
-    /** Tells whether a value has parts, so that an error must say which of them is wrong. */
-    boolean hasParts() {
-        return expected.contains("commas")
-                || expected.contains("cron")
-                || this == BACKUP_LOCATION
-                || this == BACKUP_KEEP_FOR;
+    Detail detail() {
+        return detail;
     }
 
     /** Returns the name in maps and files. */

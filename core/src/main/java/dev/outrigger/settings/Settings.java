@@ -1,6 +1,8 @@
 package dev.outrigger.settings;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.settings.Setting.Detail;
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.TypedValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ public final class Settings {
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}&&[^ ]]");
 
-    /** By their names in maps and files. */
+    /** The keys are the names that maps and files use, even for values from the environment. */
     private final Map<String, Value> values;
 
     private final Set<String> ofHost;
@@ -51,14 +53,6 @@ public final class Settings {
      * @param place the start of a message: file and line, or empty
      */
     record Value(String place, String name, String text) {}
-
-    /**
-     * What the error for a bad value says.
-     *
-     * @param hasParts whether it adds the parser's message, which names the part that is wrong
-     * @param causeHidesValue whether that message never repeats the value, which may have a password
-     */
-    private record Expectation(String text, boolean hasParts, boolean causeHidesValue) {}
 
     private Settings(Map<String, Value> values, Set<String> ofHost) {
         this.values = values;
@@ -157,8 +151,7 @@ public final class Settings {
      * @throws IllegalArgumentException with the name, the value and what is expected, if the value is blank or not valid
      */
     public <T> Optional<T> read(String name, String expected, Function<String, T> parser) {
-        return Optional.ofNullable(values.get(name))
-                .map(value -> parse(value, new Expectation(expected, true, false), parser));
+        return Optional.ofNullable(values.get(name)).map(value -> parse(value, expected, Detail.OF_PARSER, parser));
     }
 
     /** Returns a value, if it is set. */
@@ -177,25 +170,23 @@ public final class Settings {
      * @throws IllegalArgumentException with the name, the value and what is expected, if the value is blank or not valid
      */
     public void ifSet(Setting setting, Consumer<String> user) {
-        Expectation expectation =
-                new Expectation(setting.expected(), setting.hasParts(), setting == Setting.BACKUP_ROOTS);
         find(setting)
-                .ifPresent(value -> parse(value, expectation, text -> {
+                .ifPresent(value -> parse(value, setting.expected(), setting.detail(), text -> {
                     user.accept(text);
                     return text;
                 }));
     }
 
-    private static <T> T parse(Value value, Expectation expectation, Function<String, T> parser) {
+    private static <T> T parse(Value value, String expected, Detail detail, Function<String, T> parser) {
         if (value.text.isEmpty()) {
-            throw invalid(expectation, value, null);
+            throw invalid(value, expected, detail, null);
         }
         try {
             return parser.apply(value.text);
         } catch (UnusableFileException e) {
             throw new UnusableFileException(value.place + value.name + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
-            throw invalid(expectation, value, e);
+            throw invalid(value, expected, detail, e);
         }
     }
 
@@ -214,14 +205,15 @@ public final class Settings {
         return QUOTED.matcher(text).matches() ? text.substring(1, text.length() - 1) : text;
     }
 
-    private static IllegalArgumentException invalid(Expectation expectation, Value value, @Nullable Throwable cause) {
+    private static IllegalArgumentException invalid(
+            Value value, String expected, Detail detail, @Nullable Throwable cause) {
         // A location may have a password, with any characters, before its host or in a query.
         String shown = value.text.replaceFirst("(?s)://(?!/).*@", "://…@").replaceFirst("(?s)\\?.*=.*", "?…");
-        String message = value.name + ": '" + shown + "' (expected: " + expectation.text + ")";
-        String detail = cause == null ? "" : String.valueOf(cause.getMessage());
-        boolean mayShow = shown.equals(value.text) || expectation.causeHidesValue;
-        if (expectation.hasParts && mayShow && detail.contains("(expected: ")) {
-            message += "; " + detail; // Names the item, and what is wrong with it.
+        String message = value.name + ": '" + shown + "' (expected: " + expected + ")";
+        boolean addsCause =
+                detail == Detail.OF_PARSER_WITHOUT_VALUE || (detail == Detail.OF_PARSER && shown.equals(value.text));
+        if (addsCause && cause instanceof InvalidValueException) {
+            message += "; " + cause.getMessage();
         }
         return new IllegalArgumentException(value.place + visible(message), cause);
     }

@@ -1,9 +1,9 @@
 package dev.outrigger.settings;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.log.Log;
 import dev.outrigger.settings.Settings.Value;
-import dev.outrigger.text.IoCause;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.io.StringReader;
@@ -77,7 +77,7 @@ final class SettingsFile {
         try {
             return TypedText.lines(TypedText.decode(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new UnusableFileException(IoCause.of(e).explain("Cannot read the settings file " + file), e);
+            throw new UnusableFileException(FileFailures.explain("Cannot read the settings file " + file, e), e);
         }
     }
 

@@ -15,8 +15,7 @@ public final class ObjectNames {
      */
     public static ObjectName typed(String pattern) {
         if (pattern.isBlank()) {
-            throw new IllegalArgumentException(
-                    "pattern: empty (expected: an object name such as java.lang:type=Memory,*)");
+            throw new InvalidValueException("pattern: empty", "an object name such as java.lang:type=Memory,*");
         }
         return exact(pattern.strip());
     }
@@ -30,8 +29,8 @@ public final class ObjectNames {
         try {
             return new ObjectName(pattern);
         } catch (MalformedObjectNameException e) {
-            throw new IllegalArgumentException(
-                    "pattern: '" + pattern + "' (expected: an object name such as java.lang:type=Memory,*)", e);
+            throw new InvalidValueException(
+                    "pattern: '" + pattern + "'", "an object name such as java.lang:type=Memory,*", e);
         }
     }
 }

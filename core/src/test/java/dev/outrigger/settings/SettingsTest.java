@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.text.InvalidValueException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,23 @@ class SettingsTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void theTypeOfAParsersErrorDecidesWhetherItIsRepeated() {
+        Settings settings = Settings.of(Map.of("host-names", "a,b", "port", "b"));
+        Consumer<String> forOperators = text -> {
+            throw new InvalidValueException("b", "c");
+        };
+        Consumer<String> forProgrammers = text -> {
+            throw new IllegalArgumentException("b (expected: c)");
+        };
+
+        assertThatThrownBy(() -> settings.ifSet(Setting.HOST_NAMES, forOperators))
+                .hasMessageEndingWith("commas); b (expected: c)");
+        assertThatThrownBy(() -> settings.ifSet(Setting.HOST_NAMES, forProgrammers))
+                .hasMessageEndingWith("commas)");
+        assertThatThrownBy(() -> settings.ifSet(Setting.PORT, forOperators)).hasMessageEndingWith("65535)");
+    }
 
     @Test
     void aMapAFileAndTheEnvironmentHaveTheSameSettings() throws Exception {

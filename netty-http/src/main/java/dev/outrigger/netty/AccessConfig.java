@@ -15,6 +15,7 @@ import dev.outrigger.netty.internal.dispatch.AuthPolicy;
 import dev.outrigger.netty.internal.server.NettyThread;
 import dev.outrigger.netty.internal.tls.TlsSource;
 import dev.outrigger.openapi.SecurityRequirements;
+import dev.outrigger.text.InvalidValueException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +61,7 @@ final class AccessConfig {
     void addHostNames(List<String> names) {
         for (String name : names) {
             if (!HOST_NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException("host name: '" + name + "' (expected: a name, without a port)");
+                throw new InvalidValueException("host name: '" + name + "'", "a name, without a port");
             }
             hostNames.add(name.toLowerCase(Locale.ROOT));
         }
@@ -87,7 +88,7 @@ final class AccessConfig {
         }
         for (String path : anonymousPaths) {
             if (!paths.contains(path)) {
-                throw new IllegalArgumentException("anonymous: " + path + " (expected: the path of a route)");
+                throw new InvalidValueException("anonymous: " + path, "the path of a route");
             }
         }
         if (writable && authenticator.isEmpty()) {

@@ -27,6 +27,7 @@ import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.secrets.SecretStore;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.shard.ShardRule;
+import dev.outrigger.text.InvalidValueException;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -96,8 +97,7 @@ final class SidecarConfig {
 
     SidecarConfig(String nodeId) {
         if (!NODE_ID.matcher(nodeId).matches()) {
-            throw new IllegalArgumentException(
-                    "node id: '" + nodeId + "' (expected: 1 to 128 visible ASCII characters)");
+            throw new InvalidValueException("node id: '" + nodeId + "'", "1 to 128 visible ASCII characters");
         }
         this.nodeId = nodeId;
         health.member(nodeId);
@@ -108,11 +108,11 @@ final class SidecarConfig {
 
     static InetSocketAddress resolve(String host, int port) {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("port: " + port + " (expected: 0 to 65535)");
+            throw new InvalidValueException("port: " + port, "0 to 65535");
         }
         InetSocketAddress resolved = new InetSocketAddress(host, port);
         if (resolved.isUnresolved()) {
-            throw new IllegalArgumentException("host: '" + host + "' (expected: an address or a name that resolves)");
+            throw new InvalidValueException("host: '" + host + "'", "an address or a name that resolves");
         }
         return resolved;
     }
@@ -128,8 +128,9 @@ final class SidecarConfig {
             reserved += listener.maxConnections();
         }
         if (reserved > MAX_CONNECTIONS / 2) {
-            throw new IllegalArgumentException("max connections of all listeners: " + reserved + " (expected: <= "
-                    + MAX_CONNECTIONS / 2 + ", so that the main address has the others)");
+            throw new InvalidValueException(
+                    "max connections of all listeners: " + reserved,
+                    "<= " + MAX_CONNECTIONS / 2 + ", so that the main address has the others");
         }
         List<Listener> all = new ArrayList<>();
         all.add(new Listener(
@@ -179,11 +180,11 @@ final class SidecarConfig {
 
     void setCharts(List<String> metricNames) {
         if (metricNames.size() > MAX_CHARTS) {
-            throw new IllegalArgumentException("charts: " + metricNames.size() + " (expected: <= " + MAX_CHARTS + ")");
+            throw new InvalidValueException("charts: " + metricNames.size(), "<= " + MAX_CHARTS);
         }
         for (String name : metricNames) {
             if (!METRIC_NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException("charts: '" + name + "' (expected: the name of a metric)");
+                throw new InvalidValueException("charts: '" + name + "'", "the name of a metric");
             }
         }
         charts = metricNames;
@@ -191,7 +192,7 @@ final class SidecarConfig {
 
     void setDrainDelay(Duration delay) {
         if (delay.isNegative()) {
-            throw new IllegalArgumentException("drain delay: " + delay + " (expected: >= 0)");
+            throw new InvalidValueException("drain delay: " + delay, ">= 0");
         }
         drainDelay = delay;
     }
@@ -206,8 +207,7 @@ final class SidecarConfig {
 
     void addProbe(ConnectivityProbe probe) {
         if (probes.stream().anyMatch(other -> other.name().equals(probe.name()))) {
-            throw new IllegalArgumentException(
-                    "probe: '" + probe.name() + "' (expected: a name that no other probe has)");
+            throw new InvalidValueException("probe: '" + probe.name() + "'", "a name that no other probe has");
         }
         Connectivity.registerIfRequired(probe, health);
         probes.add(probe);
@@ -215,8 +215,7 @@ final class SidecarConfig {
 
     void setAdminPrefix(String prefix) {
         if (!prefix.isEmpty() && (prefix.equals("/") || !PathTemplate.of(prefix).isLiteral())) {
-            throw new IllegalArgumentException(
-                    "admin prefix: '" + prefix + "' (expected: empty, or /literal segments)");
+            throw new InvalidValueException("admin prefix: '" + prefix + "'", "empty, or /literal segments");
         }
         adminPrefix = prefix;
     }

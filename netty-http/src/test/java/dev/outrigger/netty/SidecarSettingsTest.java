@@ -2,10 +2,13 @@ package dev.outrigger.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.http.internal.IpRange;
 import dev.outrigger.metrics.MetricsFeature;
+import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +25,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SidecarSettingsTest {
 
     private final SidecarConfig config = new SidecarConfig("node-1");
+
+    /** A builder refuses an empty value only if it reads the setting. */
+    @Test
+    void theBuilderReadsEverySettingButThoseOfBackups() {
+        for (Setting setting : Setting.values()) {
+            Settings empty = Settings.of(Map.of(BackupSettings.name(setting), ""));
+            Throwable refusal = catchThrowable(() -> OpsSidecar.builder("node").settings(empty));
+            assertThat(refusal == null)
+                    .as("OpsSidecarBuilder.settings ignores %s", setting)
+                    .isEqualTo(BackupSettings.isOfBackups(setting));
+        }
+    }
 
     @Test
     void aSettingReplacesWhatTheCodeHasSet() {

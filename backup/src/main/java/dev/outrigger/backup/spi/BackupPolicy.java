@@ -3,6 +3,7 @@ package dev.outrigger.backup.spi;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.text.InvalidValueException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -68,15 +69,15 @@ public record BackupPolicy(
         requireNonNull(keepLast, "keepLast");
         requireNonNull(jitter, "jitter");
         if (jitter.isNegative() || jitter.compareTo(MAX) > 0) {
-            throw new IllegalArgumentException("jitter: " + jitter + " (expected: >= 0, <= " + MAX + ")");
+            throw new InvalidValueException("jitter: " + jitter, ">= 0, <= " + MAX);
         }
         if (keepLast.isPresent() && keepLast.getAsInt() < 1) {
-            throw new IllegalArgumentException("keep last: " + keepLast.getAsInt() + " (expected: >= 1)");
+            throw new InvalidValueException("keep last: " + keepLast.getAsInt(), ">= 1");
         }
         int length = requireNonNull(seriesLength, "seriesLength").orElse(MAX_SERIES_LENGTH);
         if (length < 2 || length > MAX_SERIES_LENGTH) {
-            throw new IllegalArgumentException(
-                    "incremental: " + length + " (expected: 2 to " + MAX_SERIES_LENGTH + " backups in a series)");
+            throw new InvalidValueException(
+                    "incremental: " + length, "2 to " + MAX_SERIES_LENGTH + " backups in a series");
         }
     }
 
@@ -399,8 +400,7 @@ public record BackupPolicy(
 
     private static void requireOneSchedule(String job, Optional<Duration> interval, Optional<String> when) {
         if (interval.isPresent() && when.isPresent()) {
-            throw new IllegalArgumentException(
-                    job + " at: '" + when.get() + "' (expected: either times or an interval, not both)");
+            throw new InvalidValueException(job + " at: '" + when.get() + "'", "either times or an interval, not both");
         }
     }
 
@@ -408,8 +408,7 @@ public record BackupPolicy(
         requireNonNull(duration, name);
         if (duration.isPresent()
                 && (duration.get().compareTo(MIN) < 0 || duration.get().compareTo(MAX) > 0)) {
-            throw new IllegalArgumentException(
-                    name + ": " + duration.get() + " (expected: >= " + MIN + ", <= " + MAX + ")");
+            throw new InvalidValueException(name + ": " + duration.get(), ">= " + MIN + ", <= " + MAX);
         }
     }
 }

@@ -1,12 +1,14 @@
 package dev.outrigger.backup.store;
 
+import dev.outrigger.text.InvalidValueException;
+
 /** Thrown if a text is not a location. */
-public final class LocationFormatException extends IllegalArgumentException {
+public final class LocationFormatException extends InvalidValueException {
 
     private static final long serialVersionUID = 1L;
 
     /** Creates an exception that says what is wrong, without any of the text. */
     LocationFormatException(String problem) {
-        super("location: " + problem + " (expected: file:///absolute/path or s3://bucket/prefix)");
+        super("location: " + problem, "file:///absolute/path or s3://bucket/prefix");
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.file.internal;
 
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -25,5 +26,11 @@ public final class FileFailures {
         IOException named = new FileSystemException(file, null, failure.getMessage());
         named.initCause(failure);
         return named;
+    }
+
+    /** Returns a message with cause and remedy for the operator. It quotes an error for which we have no words, so never send it to a client. */
+    public static String explain(String whatFailed, IOException failure) {
+        IoCause cause = IoCause.of(failure);
+        return cause.explain(whatFailed) + (cause == IoCause.UNKNOWN ? " [" + failure + "]" : "");
     }
 }

@@ -3,7 +3,6 @@ package dev.outrigger.file.internal;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
 import dev.outrigger.log.Log;
-import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ public final class WatchedFiles<T> implements WatchedResource {
     private volatile boolean stale;
     private final AtomicLong failures = new AtomicLong();
 
-    // Used only by the thread that refreshes. Digests, since the content may be secret.
+    // Only the thread that refreshes uses these. It keeps digests, since the content may be secret.
     private byte[] currentDigest;
     private byte[] rejectedDigest = new byte[0];
     private String lastError = "";
@@ -67,6 +66,20 @@ public final class WatchedFiles<T> implements WatchedResource {
          * @throws Exception if the content is not valid; the message is logged and must not contain any of the content
          */
         T parse(List<byte[]> contents) throws Exception;
+    }
+
+    /** A failure whose message names the one file that is wrong. Any other failure of a parser is reported with the names of all files. */
+    public static final class NamedFileException extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1L;
+
+        public NamedFileException(String message) {
+            super(message);
+        }
+
+        public NamedFileException(String message, Throwable cause) {
+            super(message, cause);
+        }
     }
 
     /**
@@ -130,8 +143,7 @@ public final class WatchedFiles<T> implements WatchedResource {
             }
         } catch (Exception e) { // A parser may throw any exception; the last valid content stays in use.
             rejectedDigest = digest;
-            String reason = describe(what, files, e);
-            markStale(reason.endsWith(IoCause.UNKNOWN.remedy()) ? reason + " [" + e.getCause() + "]" : reason);
+            markStale(describe(what, files, e));
         }
     }
 
@@ -171,12 +183,12 @@ public final class WatchedFiles<T> implements WatchedResource {
             try (InputStream in = Files.newInputStream(file)) {
                 byte[] content = in.readNBytes(MAX_BYTES + 1);
                 if (content.length > MAX_BYTES) {
-                    throw new UnusableFileException("Cannot read the " + what + " from " + file
+                    throw new NamedFileException("Cannot read the " + what + " from " + file
                             + ": the file is larger than 1 MiB. Check that it is the right file.");
                 }
                 contents.add(content);
             } catch (IOException e) {
-                throw new UnusableFileException(IoCause.of(e).explain("Cannot read the " + what + " from " + file), e);
+                throw new NamedFileException(FileFailures.explain("Cannot read the " + what + " from " + file, e), e);
             }
         }
         return contents;
@@ -195,13 +207,13 @@ public final class WatchedFiles<T> implements WatchedResource {
     }
 
     private static String describe(String what, List<Path> files, Exception e) {
+        if (e instanceof NamedFileException) {
+            return String.valueOf(e.getMessage());
+        }
         String reason = e instanceof UnusableFileException
                 ? String.valueOf(e.getMessage())
                 : "Java reports " + e + ". Check that the content is complete and of the right kind.";
         List<String> paths = files.stream().map(Path::toString).toList();
-        if (paths.stream().anyMatch(path -> reason.contains(path + ",") || reason.contains(" " + path + ":"))) {
-            return reason; // It names the one file that is wrong.
-        }
         return "Cannot use the " + what + (paths.isEmpty() ? "" : " in " + String.join(" and ", paths)) + ". " + reason;
     }
 }

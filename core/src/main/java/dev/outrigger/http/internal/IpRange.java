@@ -1,6 +1,7 @@
 package dev.outrigger.http.internal;
 
 import dev.outrigger.http.IpAddress;
+import dev.outrigger.text.InvalidValueException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -19,13 +20,13 @@ public record IpRange(IpAddress first, int prefixLength) {
     public IpRange {
         int max = first.isV4() ? 32 : 128;
         if (prefixLength < 0 || prefixLength > max) {
-            throw new IllegalArgumentException(
-                    "range: " + first + "/" + prefixLength + " (expected: 0 to " + max + " bits)");
+            throw new InvalidValueException("range: " + first + "/" + prefixLength, "0 to " + max + " bits");
         }
         IpAddress lowest = first.truncate(mappedPrefixLength(first, prefixLength));
         if (!lowest.equals(first)) {
-            throw new IllegalArgumentException("range: " + first + "/" + prefixLength + " (expected: " + lowest + "/"
-                    + prefixLength + " for the range, or " + first + " for the one address)");
+            throw new InvalidValueException(
+                    "range: " + first + "/" + prefixLength,
+                    lowest + "/" + prefixLength + " for the range, or " + first + " for the one address");
         }
     }
 
@@ -42,7 +43,7 @@ public record IpRange(IpAddress first, int prefixLength) {
         }
         String bits = text.substring(slash + 1);
         if (!NUMBER.matcher(bits).matches()) {
-            throw new IllegalArgumentException("range: '" + text + "' (expected: address/bits)");
+            throw new InvalidValueException("range: '" + text + "'", "address/bits");
         }
         String address = text.substring(0, slash);
         IpAddress first = IpAddress.parse(address);
@@ -57,7 +58,7 @@ public record IpRange(IpAddress first, int prefixLength) {
      */
     public static List<IpRange> parseAll(String setting, List<String> texts) {
         if (texts.isEmpty()) {
-            throw new IllegalArgumentException(setting + ": empty (expected: an address or a range)");
+            throw new InvalidValueException(setting + ": empty", "an address or a range");
         }
         return texts.stream().map(IpRange::parse).toList();
     }

@@ -39,6 +39,29 @@ final class FileWatchTest {
     }
 
     @Test
+    void aFailureNamesAllFilesUnlessItsTypeSaysThatItNamesOne() throws IOException {
+        Path file = Files.writeString(directory.resolve("a"), "old");
+
+        assertThatThrownBy(() -> WatchedFiles.read("text", List.of(file), contents -> {
+                    throw new WatchedFiles.NamedFileException("The file a is bad.");
+                }))
+                .isInstanceOf(UnusableFileException.class)
+                .hasMessage("The file a is bad.");
+        assertThatThrownBy(() -> WatchedFiles.read("text", List.of(file), contents -> {
+                    throw new UnusableFileException("It is bad.");
+                }))
+                .hasMessage("Cannot use the text in " + file + ". It is bad.");
+    }
+
+    @Test
+    void onlyAnUnknownErrorOfTheSystemIsQuoted() {
+        assertThat(FileFailures.explain("Cannot read a", new IOException("odd")))
+                .endsWith(" [java.io.IOException: odd]");
+        assertThat(FileFailures.explain("Cannot read a", new IOException("Permission denied")))
+                .doesNotContain("IOException");
+    }
+
+    @Test
     void theWatchDetectsAChange() throws IOException {
         Path file = Files.writeString(directory.resolve("a"), "old");
         WatchedFiles<String> text = watched(file);

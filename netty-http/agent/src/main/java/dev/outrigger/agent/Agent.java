@@ -80,13 +80,14 @@ final class Agent {
             System.setProperty("io.netty.noUnsafe", "true");
         }
         System.setProperty("io.netty.jfr.enabled", "false");
-        // Only the ids of channels have it. Netty would search the network interfaces, and warn if none has one.
+        // Only channel ids use this MAC address. Netty would search for a real one, and warn if it finds none.
         System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
     }
 
     private void start() {
-        Optional<ConfiguredExporter> exporter = ConfiguredSidecar.exporter(settings, exporterArgument, System.getenv());
-        OpsSidecarBuilder builder = ConfiguredSidecar.builder(settings, exporter);
+        Optional<ConfiguredExporter> exporter =
+                AgentSettings.withRemedy(() -> ConfiguredSidecar.exporter(settings, exporterArgument, System.getenv()));
+        OpsSidecarBuilder builder = AgentSettings.withRemedy(() -> ConfiguredSidecar.builder(settings, exporter));
         InetSocketAddress address = ConfiguredSidecar.address(settings);
         Optional<String> bindError = bindError(address);
         if (bindError.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -49,7 +51,7 @@ final class AgentSettings {
     /** Repeats the rule that {@link Setting} documents, since the library's public API has no method for it. */
     private static final Pattern OF_BACKUPS = Pattern.compile("(backup|s3)-.*|allow-unconditional-store");
 
-    /** For JMX such a space belongs to the key, so the pattern would match nothing. */
+    /** JMX reads a space after a comma or colon as part of the key, so the pattern would match nothing. */
     private static final Pattern SPACE_BEFORE_KEY = Pattern.compile("(\"(?:[^\"\\\\]|\\\\.)*+\")|([,:])\\s+");
 
     private AgentSettings() {}
@@ -62,19 +64,37 @@ final class AgentSettings {
     static Settings read(Arguments arguments, Map<String, String> environment) {
         Map<String, String> variables = arguments.areOfExporter() ? withoutStrays(environment) : environment;
         Settings settings = of(arguments.all()).withFallback(Settings.fromEnvironment(variables, NAMES));
-        Optional<Path> file = settings.read("config", "a properties file", Path::of);
-        if (file.isPresent()) {
-            Settings ofFile = Settings.fromFile(file.get(), NAMES);
-            if (ofFile.names().isEmpty()) {
-                Agent.LOG.warn("The file {} has no settings. Check that config names the right file.", file.get());
-            }
+        Settings ofFile = withRemedy(() -> settings.read("config", "a properties file", Path::of))
+                .map(AgentSettings::readFile)
+                .orElse(Settings.of(Map.of()));
+        return withRemedy(() -> {
             refuse(ofFile, "config", "only in the option of the agent, or in the environment");
-            settings = settings.withFallback(ofFile);
+            return withDefaults(settings.withFallback(ofFile), arguments);
+        });
+    }
+
+    /** Runs a step that reads values of settings. The library's error for a bad value only says what is expected, so this adds what to do. */
+    static <T> T withRemedy(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (ExporterFileException | UnusableFileException e) {
+            throw e; // These have their own remedies.
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + ". Correct the setting.", e);
         }
-        warnOfSettingsWithoutEffect(settings);
-        if (arguments.areOfExporter()) {
-            settings = settings.withFallback(Settings.of(DEFAULTS_OF_EXPORTER));
+    }
+
+    private static Settings readFile(Path file) {
+        Settings settings = Settings.fromFile(file, NAMES);
+        if (settings.names().isEmpty()) {
+            Agent.LOG.warn("The file {} has no settings. Check that config names the right file.", file);
         }
+        return settings;
+    }
+
+    private static Settings withDefaults(Settings given, Arguments arguments) {
+        warnOfSettingsWithoutEffect(given);
+        Settings settings = arguments.areOfExporter() ? given.withFallback(Settings.of(DEFAULTS_OF_EXPORTER)) : given;
         Map<String, String> preset =
                 settings.read("preset", Presets.EXPECTED, AgentSettings::preset).orElse(Map.of());
         settings = settings.withFallback(Settings.of(PresetChecks.beside(settings, preset), NAMES))
@@ -122,7 +142,7 @@ final class AgentSettings {
     }
 
     private static Settings of(Map<String, String> arguments) {
-        if (arguments.containsKey("host")) { // The name in Jolokia.
+        if (arguments.containsKey("host")) { // Jolokia calls the address so.
             throw new IllegalArgumentException("The setting 'host' is unknown. Did you mean address?");
         }
         try {

@@ -49,7 +49,7 @@ final class Arguments {
         if (options.matches("(?s)[^=,]*:.*|\\d+")) {
             faults.add("option: '" + options
                     + "' (expected: [host:]port:file, as in 9404:kafka.yml or [::1]:9404:kafka.yml,"
-                    + " or name=value, as in port=9180,node-id=n1)");
+                    + " or name=value, as in port=9180,node-id=n1). Correct the setting.");
         }
         parse(options);
     }

@@ -1,6 +1,5 @@
 package dev.outrigger.agent;
 
-import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ public final class Launcher {
         Arguments arguments = new Arguments(options == null ? "" : options);
         try {
             MainClassFilter filter = new MainClassFilter(arguments, System.getenv());
-            // Only if it matters, since a security manager may forbid reading the jar that names it.
+            // The main class is looked up only if needed, since a security manager may forbid reading its jar.
             String mainClass = filter.accepts("") ? "" : MainClassFilter.mainClass(System.getProperties());
             if (filter.accepts(mainClass)) {
                 requireNewJava();
@@ -97,25 +96,14 @@ public final class Launcher {
         }
     }
 
-    /** Returns the message of an error, with its first cause if only that says why a file cannot be read. */
+    /** Returns the message of an error. A failure that the agent did not expect is named with its type. */
     static String describe(Throwable error) {
-        String message = String.valueOf(error.getMessage());
-        if (error instanceof Error || error.getMessage() == null) {
-            message = "The agent has failed with " + error + ".";
-            if (error instanceof LinkageError) {
-                message += " Check that its jar is complete, and that this Java has all its standard modules.";
-            }
-        } else if (message.contains("(expected: ") && message.endsWith(")")) { // This form has no next step.
-            message += error instanceof ExporterFileException ? ". Correct the file." : ". Correct the setting.";
+        String unexpected = "The agent has failed with " + error + ".";
+        if (error instanceof LinkageError) {
+            return unexpected + " Check that its jar is complete, and that this Java has all its standard modules.";
         }
-        Throwable cause = error;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        // The library has its own words for the common errors of files, and refers to the log for the others.
-        return cause instanceof IOException && message.endsWith("The log names that error.")
-                ? message + " [" + cause + "]"
-                : message;
+        String message = error.getMessage();
+        return error instanceof Error || message == null ? unexpected : message;
     }
 
     @SuppressWarnings("SystemExitOutsideMain") // Only the two entry points call it.

@@ -134,7 +134,7 @@ final class YamlMapping {
         return document.origin(line);
     }
 
-    /** Returns what a step returns, and adds file and line of a key to its {@link IllegalArgumentException}. */
+    /** Returns what a step returns, and adds file and line of a key, and the remedy, to its {@link IllegalArgumentException}. */
     <T> T at(String key, Supplier<T> step) {
         return at(lineOf(key), step);
     }
@@ -150,7 +150,7 @@ final class YamlMapping {
         } catch (ExporterFileException e) {
             throw e;
         } catch (IllegalArgumentException e) {
-            throw document.fault(start, String.valueOf(e.getMessage()));
+            throw document.fault(start, e.getMessage() + ". Correct the file.");
         }
     }
 
@@ -159,7 +159,7 @@ final class YamlMapping {
         return document.fault(lineOf(key), cause);
     }
 
-    /** Returns an error such as {@code kafka.yml:3: httpServer.ssl.mutualTLS (expected: true or false)}. */
+    /** Returns an error such as {@code kafka.yml:3: The key 'httpServer.ssl.mutualTLS' needs true or false.}. */
     IllegalArgumentException expected(String key, String expected) {
         return fault(key, "The key '" + path + key + "' needs " + expected + ".");
     }

@@ -2,11 +2,14 @@ package dev.outrigger.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
@@ -38,6 +41,24 @@ class AgentSettingsTest {
 
     private static String get(OpsSidecar sidecar, String path) throws IOException {
         return Answer.of(sidecar.address().getPort(), path).body();
+    }
+
+    @Test
+    void theAgentAndTheLibraryAgreeOnTheSettingsOfBackups() {
+        for (Setting setting : Setting.values()) {
+            Arguments arguments = new Arguments(BackupSettings.name(setting) + "=1");
+            Throwable refusal = catchThrowable(() -> AgentSettings.read(arguments, Map.of()));
+            assertThat(refusal != null).as("%s is refused", setting).isEqualTo(BackupSettings.isOfBackups(setting));
+        }
+    }
+
+    @Test
+    void onlyAnErrorWithoutARemedyGetsOne() {
+        assertThatThrownBy(() -> sidecar("preset=x", Map.of())).hasMessageEndingWith("). Correct the setting.");
+        assertThatThrownBy(() -> sidecar("prot=1", Map.of())).hasMessageEndingWith("Did you mean port?");
+        assertThatThrownBy(() ->
+                        AgentSettings.withRemedy(() -> sidecar("token-file=" + directory.resolve("missing"), Map.of())))
+                .hasMessageEndingWith("its volume is mounted.");
     }
 
     @Test

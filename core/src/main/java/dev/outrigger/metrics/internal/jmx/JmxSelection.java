@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal.jmx;
 
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.ObjectNames;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class JmxSelection {
     /** Returns all attributes of the MBeans that match one of the patterns. */
     public static JmxSelection of(String... patterns) {
         if (patterns.length == 0) {
-            throw new IllegalArgumentException("patterns: none (expected: object names such as java.lang:*)");
+            throw new InvalidValueException("patterns: none", "object names such as java.lang:*");
         }
         return new JmxSelection(Stream.of(patterns).map(ObjectNames::exact).toList(), List.of(), List.of());
     }
@@ -40,7 +41,7 @@ public final class JmxSelection {
     public JmxSelection excludingAttributes(String pattern, String... attributes) {
         ObjectName beans = ObjectNames.typed(pattern);
         if (attributes.length == 0) {
-            throw new IllegalArgumentException("attributes: none (expected: names such as Count or *Percentile)");
+            throw new InvalidValueException("attributes: none", "names such as Count or *Percentile");
         }
         Stream<Attributes> more = Stream.of(attributes).map(name -> new Attributes(beans, wildcards(name)));
         return new JmxSelection(
@@ -75,7 +76,7 @@ public final class JmxSelection {
 
     private static Pattern wildcards(String attribute) {
         if (attribute.isBlank()) {
-            throw new IllegalArgumentException("attribute: empty (expected: a name such as Count or *Percentile)");
+            throw new InvalidValueException("attribute: empty", "a name such as Count or *Percentile");
         }
         String quoted = Pattern.quote(attribute.strip());
         return Pattern.compile(quoted.replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"), Pattern.DOTALL);

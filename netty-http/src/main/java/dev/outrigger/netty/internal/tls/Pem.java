@@ -2,7 +2,7 @@ package dev.outrigger.netty.internal.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.file.internal.WatchedFiles.NamedFileException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.TypedText;
 import java.io.ByteArrayInputStream;
@@ -53,7 +53,7 @@ public final class Pem {
     /**
      * Returns all certificates, in the order of the file.
      *
-     * @throws UnusableFileException if there is none
+     * @throws NamedFileException if there is none
      */
     static List<X509Certificate> certificates(Path file, byte[] pem) throws GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
@@ -62,7 +62,7 @@ public final class Pem {
             try {
                 certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der)));
             } catch (CertificateException e) {
-                throw new UnusableFileException(
+                throw new NamedFileException(
                         block.place + "The certificate is damaged. Copy it again, with all its lines.", e);
             }
         }
@@ -72,12 +72,12 @@ public final class Pem {
     /**
      * Reads the first private key. The function returns it for the public key that it belongs to, and for no other.
      *
-     * @throws UnusableFileException if there is none, or it is encrypted
+     * @throws NamedFileException if there is none, or it is encrypted
      */
     public static Function<PublicKey, Optional<PrivateKey>> privateKey(Path file, byte[] pem) {
         Block block = blocks(file, pem, "(RSA |EC |ENCRYPTED )?PRIVATE KEY").get(0);
         if (block.label.startsWith("ENCRYPTED")) {
-            throw new UnusableFileException(block.place + ENCRYPTED);
+            throw new NamedFileException(block.place + ENCRYPTED);
         }
         return publicKey -> decodePrivateKey(
                 block.label.equals("PRIVATE KEY") ? block.der : toPkcs8(block.der, publicKey), publicKey);
@@ -85,7 +85,7 @@ public final class Pem {
 
     /** Returns the blocks with these labels, at least one. What is damaged is a warning, or the error if there is no such block. */
     private static List<Block> blocks(Path file, byte[] pem, String labels) {
-        // A mark may belong only to the first of several files that were joined.
+        // A byte order mark may belong only to the first of several files that were joined.
         String bytes = new String(pem, ISO_8859_1);
         List<String> lines = TypedText.lines(bytes.contains(BEGIN) ? bytes : TypedText.decode(pem));
         String text = String.join("\n", lines);
@@ -117,7 +117,7 @@ public final class Pem {
         }
         if (blocks.isEmpty()) {
             String label = labels.replaceFirst(".*\\?", "");
-            throw new UnusableFileException(
+            throw new NamedFileException(
                     faults.isEmpty()
                             ? "Found no " + label.toLowerCase(Locale.ROOT) + " in " + file + ": no line is " + BEGIN
                                     + label + "-----. Check that it is the right file, and in the PEM format."
@@ -131,7 +131,7 @@ public final class Pem {
         try {
             return Base64.getMimeDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new UnusableFileException(
+            throw new NamedFileException(
                     place + "The PEM block is not valid Base64. Copy it again, with all its characters.");
         }
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.base.calendar;
 
+import dev.outrigger.text.InvalidValueException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Year;
@@ -65,13 +66,12 @@ public final class CronExpression {
                 : MACROS.getOrDefault(plain.toLowerCase(Locale.ROOT), plain);
         List<String> fields = List.of(expanded.split(" ", -1));
         if (fields.size() != CronField.values().length) {
-            throw new IllegalArgumentException(
-                    "schedule: '" + plain + "' (expected: " + CronSyntaxAdvice.advice(fields) + ")");
+            throw new InvalidValueException("schedule: '" + plain + "'", CronSyntaxAdvice.advice(fields));
         }
         CronExpression cron = new CronExpression(fields);
         if (LEAP_YEAR.atDay(1).datesUntil(LEAP_YEAR.plusYears(1).atDay(1)).noneMatch(cron::includes)) {
-            throw new IllegalArgumentException(
-                    "schedule: '" + plain + "' never runs (expected: a day that one of these months has)");
+            throw new InvalidValueException(
+                    "schedule: '" + plain + "' never runs", "a day that one of these months has");
         }
         return cron;
     }

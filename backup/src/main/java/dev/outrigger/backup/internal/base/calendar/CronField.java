@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.base.calendar;
 
+import dev.outrigger.text.InvalidValueException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -92,6 +93,6 @@ enum CronField {
     }
 
     private IllegalArgumentException refusal(String item, String expected) {
-        return new IllegalArgumentException(label + ": '" + item + "' (expected: " + expected + ")");
+        return new InvalidValueException(label + ": '" + item + "'", expected);
     }
 }

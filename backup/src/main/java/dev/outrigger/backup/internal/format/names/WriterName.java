@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.format.names;
 
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.text.InvalidValueException;
 
 /**
  * Names a writer of backups: a node, or a cluster whose members share the name. Retention rules delete only backups of their own writer.
@@ -14,9 +15,9 @@ public record WriterName(String value) {
         try {
             new TableName(value);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "writer: '" + value
-                            + "' (expected: 1 to 96 characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three)",
+            throw new InvalidValueException(
+                    "writer: '" + value + "'",
+                    "1 to 96 characters; each byte other than a letter, a digit, '.', '_' or '-' counts as three",
                     e);
         }
     }
