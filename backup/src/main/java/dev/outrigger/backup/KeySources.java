@@ -2,13 +2,17 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.base.encryption.KeySettings;
 import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.base.encryption.TypedRecipients;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.log.Log;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.text.TypedValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +31,7 @@ final class KeySources {
     boolean clearAllowed;
     Optional<Source<TypedRecipients>> recipients = Optional.empty();
     Optional<HostIdentities> identities = Optional.empty();
-    private final List<OperatorKeySettings> operator = new ArrayList<>();
+    private final List<Settings> operator = new ArrayList<>();
 
     /** A value of the host, or the file that has it. */
     @FunctionalInterface
@@ -95,14 +99,37 @@ final class KeySources {
 
     /** Checks the settings of an operator, and keeps them for {@link #read}. */
     void add(Settings settings) {
-        OperatorKeySettings added = new OperatorKeySettings(settings);
-        added.replace(new KeySources());
-        operator.add(added);
+        new KeySources().apply(settings);
+        operator.add(settings);
+    }
+
+    /** Replaces the sources that an operator has set. Reads no file. */
+    void apply(Settings settings) {
+        KeySettings files = new KeySettings(settings);
+        files.ifFileSet(
+                Setting.BACKUP_SIGNING_KEY_FILE,
+                file -> signingKey = file.map(path -> signingKeyIn(new KeyFile("backup-signing-key-file", path))));
+        files.ifFilesListed(Setting.BACKUP_ACCEPT_SIGNING_KEY_FILE, this::replaceAccepted);
+        settings.ifSet(Setting.BACKUP_ACCEPT_UNSIGNED, word -> unsignedAccepted = TypedValues.flag(word));
+        files.ifFileSet(
+                Setting.BACKUP_RECIPIENTS_FILE,
+                file -> recipients = file.map(path -> recipientsIn(new KeyFile("backup-recipients-file", path))));
+        files.ifFileSet(
+                Setting.BACKUP_IDENTITY_FILE,
+                file -> identities =
+                        file.map(path -> HostIdentities.inFile(new KeyFile("backup-identity-file", path))));
+    }
+
+    private void replaceAccepted(List<Path> paths) {
+        alsoAccepted.clear();
+        for (Path path : paths) {
+            alsoAccepted.add(signingKeyIn(new KeyFile("backup-accept-signing-key-file", path)));
+        }
     }
 
     /** Applies the settings of the operator, and reads all keys but the private ones. */
     BackupKeys read() throws IOException {
-        operator.forEach(settings -> settings.replace(this));
+        operator.forEach(this::apply);
         List<SigningKey> accepted = new ArrayList<>();
         for (Source<SigningKey> source : alsoAccepted) {
             accepted.add(source.read());

@@ -45,7 +45,7 @@ final class KeysInEffect {
      */
     boolean wouldStayWith(Settings settings) {
         KeySources wanted = sources.copy();
-        new OperatorKeySettings(settings).replace(wanted);
+        wanted.apply(settings);
         List<TypedRecipients> recipients = encrypt() ? List.of(keys.typedRecipients()) : List.of();
         return wanted.unsignedAccepted == keys.unsignedAccepted()
                 && new Used<>(list(sources.signingKey), list(keys.signingKey()), SigningKey::isSameAs)
@@ -67,8 +67,7 @@ final class KeysInEffect {
     BooleanSupplier identityTest(String text) {
         KeySources wanted = new KeySources();
         try {
-            new OperatorKeySettings(Settings.of(Map.of(BackupSettings.name(Setting.BACKUP_IDENTITY_FILE), text)))
-                    .replace(wanted);
+            wanted.apply(Settings.of(Map.of(BackupSettings.name(Setting.BACKUP_IDENTITY_FILE), text)));
         } catch (IllegalArgumentException e) {
             return () -> false;
         }

@@ -11,6 +11,7 @@ import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Authenticator;
+import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.metrics.MetricsFeature;
@@ -27,6 +28,7 @@ import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.TypedValues;
 import io.netty.channel.EventLoopGroup;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Configures and starts an {@link OpsSidecar}. {@link OpsSidecar#builder} creates one.
@@ -55,6 +58,9 @@ import java.util.function.UnaryOperator;
  * <p>A builder is not thread-safe, and is meant for one sidecar.
  */
 public final class OpsSidecarBuilder implements Registrar {
+
+    private static final Pattern METRIC_NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]{0,199}");
+    private static final int MAX_CHARTS = 6;
 
     private final SidecarConfig config;
 
@@ -511,7 +517,15 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if there are more than six, or one is not a valid name of a metric
      */
     public OpsSidecarBuilder charts(String... metricNames) {
-        config.setCharts(List.of(metricNames));
+        if (metricNames.length > MAX_CHARTS) {
+            throw new InvalidValueException("charts: " + metricNames.length, "<= " + MAX_CHARTS);
+        }
+        for (String name : metricNames) {
+            if (!METRIC_NAME.matcher(name).matches()) {
+                throw new InvalidValueException("charts: '" + name + "'", "the name of a metric");
+            }
+        }
+        config.charts = List.of(metricNames);
         return this;
     }
 
@@ -683,7 +697,10 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if the prefix is malformed
      */
     public OpsSidecarBuilder adminPrefix(String prefix) {
-        config.setAdminPrefix(prefix);
+        if (!prefix.isEmpty() && (prefix.equals("/") || !PathTemplate.of(prefix).isLiteral())) {
+            throw new InvalidValueException("admin prefix: '" + prefix + "'", "empty, or /literal segments");
+        }
+        config.adminPrefix = prefix;
         return this;
     }
 
@@ -757,7 +774,10 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if the delay is negative
      */
     public OpsSidecarBuilder drainDelay(Duration delay) {
-        config.setDrainDelay(delay);
+        if (delay.isNegative()) {
+            throw new InvalidValueException("drain delay: " + delay, ">= 0");
+        }
+        config.drainDelay = delay;
         return this;
     }
 
@@ -858,7 +878,9 @@ public final class OpsSidecarBuilder implements Registrar {
      * @param wallClock provides the times that responses show, and the time against which certificates are checked
      */
     public OpsSidecarBuilder clocks(LongSupplier nanoTime, InstantSource wallClock) {
-        config.setClocks(nanoTime, wallClock);
+        config.nanoTime = requireNonNull(nanoTime, "nanoTime");
+        config.wallClock = requireNonNull(wallClock, "wallClock");
+        config.health.clocks(nanoTime, wallClock);
         return this;
     }
 

@@ -1,7 +1,5 @@
 package dev.outrigger.netty;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.cluster.PeerCredentials;
@@ -12,7 +10,6 @@ import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
-import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
@@ -45,15 +42,13 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** The settings of a sidecar, with their defaults. Each value is checked before it is set. Used by one thread. */
+/** The settings of a sidecar, with their defaults. The builder checks each value before it sets it. Used by one thread. */
 final class SidecarConfig {
 
     /** The limit for all addresses together. It bounds the memory that clients can take from the host. */
     static final int MAX_CONNECTIONS = 256;
 
     private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
-    private static final Pattern METRIC_NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]{0,199}");
-    private static final int MAX_CHARTS = 6;
 
     final String nodeId;
     final HealthMonitorBuilder health = HealthMonitor.builder();
@@ -144,12 +139,6 @@ final class SidecarConfig {
         access.tls = Optional.of(tls);
     }
 
-    void setClocks(LongSupplier newNanoTime, InstantSource newWallClock) {
-        nanoTime = requireNonNull(newNanoTime, "nanoTime");
-        wallClock = requireNonNull(newWallClock, "wallClock");
-        health.clocks(newNanoTime, newWallClock);
-    }
-
     void addListener(Listener listener) {
         if (listener.tls().isPresent()) {
             checkCertificates();
@@ -178,25 +167,6 @@ final class SidecarConfig {
         }
     }
 
-    void setCharts(List<String> metricNames) {
-        if (metricNames.size() > MAX_CHARTS) {
-            throw new InvalidValueException("charts: " + metricNames.size(), "<= " + MAX_CHARTS);
-        }
-        for (String name : metricNames) {
-            if (!METRIC_NAME.matcher(name).matches()) {
-                throw new InvalidValueException("charts: '" + name + "'", "the name of a metric");
-            }
-        }
-        charts = metricNames;
-    }
-
-    void setDrainDelay(Duration delay) {
-        if (delay.isNegative()) {
-            throw new InvalidValueException("drain delay: " + delay, ">= 0");
-        }
-        drainDelay = delay;
-    }
-
     void joinCluster(ClusterProvider provider) {
         CallTracker calls = new CallTracker(() -> nanoTime.getAsLong()); // The clock may be set later.
         ClusterStateCheck stateCheck = new ClusterStateCheck(provider, calls);
@@ -211,13 +181,6 @@ final class SidecarConfig {
         }
         Connectivity.registerIfRequired(probe, health);
         probes.add(probe);
-    }
-
-    void setAdminPrefix(String prefix) {
-        if (!prefix.isEmpty() && (prefix.equals("/") || !PathTemplate.of(prefix).isLiteral())) {
-            throw new InvalidValueException("admin prefix: '" + prefix + "'", "empty, or /literal segments");
-        }
-        adminPrefix = prefix;
     }
 
     /** Returns whether the node is a single node: as the host says, or else if it is in no cluster. */

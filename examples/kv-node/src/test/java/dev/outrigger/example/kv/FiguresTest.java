@@ -36,7 +36,7 @@ class FiguresTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "2\nminutes<!--HttpLimits.IDLE_NANOS-->",
+                "2\nminutes<!--HttpLimits.IDLE_TIMEOUT-->",
                 "65,536 bytes<!--HttpLimits.MAX_BODY_BYTES-->",
                 "10 s<!--S3Settings.Builder.connectTimeout-->",
                 "1 day<!--BackupsBuilder.maxWait-->",
@@ -50,9 +50,9 @@ class FiguresTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "3 minutes<!--HttpLimits.IDLE_NANOS-->",
-                "0.2 minutes<!--HttpLimits.IDLE_NANOS-->",
-                "two minutes<!--HttpLimits.IDLE_NANOS-->",
+                "3 minutes<!--HttpLimits.IDLE_TIMEOUT-->",
+                "0.2 minutes<!--HttpLimits.IDLE_TIMEOUT-->",
+                "two minutes<!--HttpLimits.IDLE_TIMEOUT-->",
                 "2 minutes<!--HttpLimits.MISSING-->",
                 "2 minutes<!--Missing.timeout-->"
             })

@@ -300,7 +300,7 @@ final class LibraryValues {
     /** Follows a path of fields from an object, or from a class to its constant. The builder of a sidecar keeps its fields in three objects. */
     private static Object read(Object start, String path) throws ReflectiveOperationException {
         if (start.getClass().getSimpleName().equals("OpsSidecarBuilder") && !path.startsWith("config")) {
-            for (String holder : List.of("config", "config.access", "config.health")) {
+            for (String holder : List.of("config", "config.access", "config.health", "config.limits")) {
                 if (field(read(start, holder).getClass(), path).isPresent()) {
                     return read(start, holder + "." + path);
                 }

@@ -1,6 +1,6 @@
 package dev.outrigger.netty.internal.http1;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /**
  * The limits of one sidecar for its clients. They reach each connection and its parser, so a limit that a host can set belongs here. Immutable.
@@ -8,26 +8,31 @@ import java.util.concurrent.TimeUnit;
  * <p>Each time limit starts at a fixed event, and received bytes do not restart it. A client that sends one byte per second is therefore
  * treated like one that sends nothing.
  *
- * @param headerNanos from the first byte of a request, or from the accept of a new connection, to the end of the header
- * @param bodyNanos from the end of the header to the end of the body
- * @param idleNanos between two requests
- * @param responseNanos for reading a response, from its first byte; a large response gets more time
+ * @param headerTimeout from the first byte of a request, or from the accept of a new connection, to the end of the header
+ * @param bodyTimeout from the end of the header to the end of the body
+ * @param idleTimeout between two requests
+ * @param responseTimeout for reading a response, from its first byte; a large response gets more time
  * @param maxHeaderBytes a request with a larger header gets a 431
  * @param maxBodyBytes a request with a larger body gets a 413
  */
 public record HttpLimits(
-        long headerNanos, long bodyNanos, long idleNanos, long responseNanos, int maxHeaderBytes, int maxBodyBytes) {
+        Duration headerTimeout,
+        Duration bodyTimeout,
+        Duration idleTimeout,
+        Duration responseTimeout,
+        int maxHeaderBytes,
+        int maxBodyBytes) {
 
-    private static final long HEADER_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long BODY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Common load balancers close an idle connection after 60 s, and they should be the first to close it. */
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(120);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(120);
 
-    private static final long RESPONSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
-    public static final HttpLimits DEFAULT =
-            new HttpLimits(HEADER_NANOS, BODY_NANOS, IDLE_NANOS, RESPONSE_NANOS, MAX_HEADER_BYTES, MAX_BODY_BYTES);
+    public static final HttpLimits DEFAULT = new HttpLimits(
+            HEADER_TIMEOUT, BODY_TIMEOUT, IDLE_TIMEOUT, RESPONSE_TIMEOUT, MAX_HEADER_BYTES, MAX_BODY_BYTES);
 }

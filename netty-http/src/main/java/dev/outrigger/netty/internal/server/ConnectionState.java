@@ -51,9 +51,9 @@ enum ConnectionState {
     /** Returns how long a connection may stay in this state. Handlers have no time limit. */
     long timeoutNanos(HttpLimits limits, boolean isFirstRequest) {
         return switch (this) {
-            case IDLE -> isFirstRequest ? limits.headerNanos() : limits.idleNanos();
-            case HEAD -> limits.headerNanos();
-            case BODY -> limits.bodyNanos();
+            case IDLE -> (isFirstRequest ? limits.headerTimeout() : limits.idleTimeout()).toNanos();
+            case HEAD -> limits.headerTimeout().toNanos();
+            case BODY -> limits.bodyTimeout().toNanos();
             case LINGERING -> LINGER_NANOS;
             case HANDLING, SENDING, CLOSING, CLOSED -> Long.MAX_VALUE;
         };

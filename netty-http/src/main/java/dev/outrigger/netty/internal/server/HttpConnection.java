@@ -63,8 +63,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.exchange = new HttpExchange(context, sendBuffer, peer);
         this.closer = new ConnectionCloser(channel);
         this.responseWriter = new ResponseWriter(this, context, channel, parser, sendBuffer, exchange, closer);
-        this.slowReaderDetector =
-                new SlowReaderDetector(sendBuffer, context.limits().responseNanos());
+        this.slowReaderDetector = new SlowReaderDetector(sendBuffer, context.limits());
         this.peer = peer;
         this.invoker = new HandlerInvoker(context, channel, responseWriter);
         this.stateSinceNanos = context.clock().nanos();

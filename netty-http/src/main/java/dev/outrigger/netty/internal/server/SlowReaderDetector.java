@@ -1,5 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
+import dev.outrigger.netty.internal.http1.HttpLimits;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,9 +19,9 @@ final class SlowReaderDetector {
     private long lastCheckNanos;
     private long sentBytesBefore;
 
-    SlowReaderDetector(SendBuffer sendBuffer, long responseNanos) {
+    SlowReaderDetector(SendBuffer sendBuffer, HttpLimits limits) {
         this.sendBuffer = sendBuffer;
-        this.responseNanos = responseNanos;
+        this.responseNanos = limits.responseTimeout().toNanos();
     }
 
     /**
