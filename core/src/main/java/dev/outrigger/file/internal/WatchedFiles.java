@@ -86,16 +86,8 @@ public final class WatchedFiles<T> implements WatchedResource {
      * Reads the files for the first time.
      *
      * @param name the name for logs and metrics
-     * @throws UnusableFileException if a file cannot be read, or the content is not valid
-     */
-    public static <T> WatchedFiles<T> read(String name, List<Path> files, Parser<T> parser) {
-        return read(name, name, files, parser);
-    }
-
-    /**
-     * Like {@link #read(String, List, Parser)}, for files whose name in metrics does not describe them all.
-     *
      * @param what what messages call the content, in the plural
+     * @throws UnusableFileException if a file cannot be read, or the content is not valid
      */
     public static <T> WatchedFiles<T> read(String name, String what, List<Path> files, Parser<T> parser) {
         List<Path> paths = List.copyOf(files);

@@ -74,7 +74,10 @@ public final class BearerAuth implements Authenticator {
     public static BearerAuth fromFile(Path file) {
         String defaultName = String.valueOf(requireNonNull(file, "file").getFileName());
         WatchedFiles<List<BearerToken>> content = WatchedFiles.read(
-                "tokens", List.of(file), contents -> BearerToken.parse(defaultName, TypedText.decode(contents.get(0))));
+                "tokens",
+                "tokens",
+                List.of(file),
+                contents -> BearerToken.parse(defaultName, TypedText.decode(contents.get(0))));
         return new BearerAuth(List.of(content::current), List.of(content));
     }
 

@@ -31,7 +31,7 @@ final class FileWatchTest {
     }
 
     private WatchedFiles<String> watched(Path... files) {
-        return WatchedFiles.read("text", List.of(files), contents -> {
+        return WatchedFiles.read("text", "text", List.of(files), contents -> {
             StringBuilder all = new StringBuilder();
             contents.forEach(content -> all.append(new String(content)).append(';'));
             return all.toString();
@@ -42,12 +42,12 @@ final class FileWatchTest {
     void aFailureNamesAllFilesUnlessItsTypeSaysThatItNamesOne() throws IOException {
         Path file = Files.writeString(directory.resolve("a"), "old");
 
-        assertThatThrownBy(() -> WatchedFiles.read("text", List.of(file), contents -> {
+        assertThatThrownBy(() -> WatchedFiles.read("text", "text", List.of(file), contents -> {
                     throw new WatchedFiles.NamedFileException("The file a is bad.");
                 }))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessage("The file a is bad.");
-        assertThatThrownBy(() -> WatchedFiles.read("text", List.of(file), contents -> {
+        assertThatThrownBy(() -> WatchedFiles.read("text", "text", List.of(file), contents -> {
                     throw new UnusableFileException("It is bad.");
                 }))
                 .hasMessage("Cannot use the text in " + file + ". It is bad.");
@@ -144,7 +144,7 @@ final class FileWatchTest {
     void contentForWhichThereWasNoMemoryIsParsedAgain() throws IOException {
         Path file = Files.writeString(directory.resolve("a"), "old");
         AtomicBoolean full = new AtomicBoolean();
-        WatchedFiles<String> text = WatchedFiles.read("text", List.of(file), contents -> {
+        WatchedFiles<String> text = WatchedFiles.read("text", "text", List.of(file), contents -> {
             if (full.get()) {
                 throw new OutOfMemoryError("on purpose");
             }

@@ -144,6 +144,7 @@ final class CertificateBundleTest {
             assertThat(sent()).isEqualTo("server middle");
             assertThat(WatchedFiles.read(
                                     "authorities",
+                                    "authorities",
                                     List.of(bundle()),
                                     TlsTrust.pem(bundle()).parser())
                             .current()
@@ -215,10 +216,11 @@ final class CertificateBundleTest {
 
     private String sent() {
         TlsIdentity identity = TlsIdentity.pem(bundle(), key());
-        X509KeyManager manager = (X509KeyManager) WatchedFiles.read("certificates", identity.files(), identity.parser())
-                .current()
-                .managers()
-                .getKeyManagers()[0];
+        X509KeyManager manager =
+                (X509KeyManager) WatchedFiles.read("certificates", "certificates", identity.files(), identity.parser())
+                        .current()
+                        .managers()
+                        .getKeyManagers()[0];
         return Stream.of(manager.getCertificateChain(manager.chooseServerAlias("EC", null, null)))
                 .map(certificate -> new String(certificate.getSerialNumber().toByteArray(), US_ASCII))
                 .collect(joining(" "));
