@@ -4,18 +4,20 @@ import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.internal.repository.retention.KeepSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.spi.KeptPeriods;
 import dev.outrigger.backup.spi.PlannedTimes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
+import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.TypedValues;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -23,7 +25,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** What an operator has set of the backup policy. A later value replaces an earlier one. Used by one thread. */
+/** The operator's settings for the backup policy. A later value replaces an earlier one. Used by one thread. */
 final class OperatorPolicy {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -41,10 +43,7 @@ final class OperatorPolicy {
     private final Value<Duration> latestDelay = new Value<>();
     private final Value<Integer> keepLast = new Value<>();
     private final Value<Duration> keepFor = new Value<>();
-    private final Value<Integer> daily = new Value<>();
-    private final Value<Integer> weekly = new Value<>();
-    private final Value<Integer> monthly = new Value<>();
-    private final Value<Integer> yearly = new Value<>();
+    private final Map<KeepSetting, Value<String>> periods = new EnumMap<>(KeepSetting.class);
     private final Value<Integer> seriesLength = new Value<>();
     private boolean paused;
 
@@ -63,13 +62,12 @@ final class OperatorPolicy {
         latestDelay.read(settings, Setting.BACKUP_LATEST_DELAY, OperatorPolicy::duration, BackupPolicy::latestDelay);
         keepLast.read(settings, Setting.BACKUP_KEEP_LAST, Integer::valueOf, BackupPolicy::keepLast);
         keepFor.read(settings, Setting.BACKUP_KEEP_FOR, OperatorPolicy::age, BackupPolicy::keepFor);
-        daily.read(settings, Setting.BACKUP_KEEP_DAILY, Integer::valueOf, BackupPolicy::keepDaily);
-        weekly.read(settings, Setting.BACKUP_KEEP_WEEKLY, Integer::valueOf, BackupPolicy::keepWeekly);
-        monthly.read(settings, Setting.BACKUP_KEEP_MONTHLY, Integer::valueOf, BackupPolicy::keepMonthly);
-        yearly.read(settings, Setting.BACKUP_KEEP_YEARLY, Integer::valueOf, BackupPolicy::keepYearly);
+        for (KeepSetting period : KeepSetting.periods()) {
+            periods.computeIfAbsent(period, any -> new Value<>())
+                    .read(settings, period.setting(), text -> text, period::addTo);
+        }
         seriesLength.read(settings, Setting.BACKUP_INCREMENTAL, Integer::valueOf, BackupPolicy::incremental);
-        settings.ifSet(
-                Setting.BACKUP_PAUSED, word -> paused = !TypedValues.is(word, "none") && OperatorS3Settings.flag(word));
+        settings.ifSet(Setting.BACKUP_PAUSED, word -> paused = !TypedValues.is(word, "none") && TypedValues.flag(word));
     }
 
     /** Times and an interval replace each other. */
@@ -90,6 +88,10 @@ final class OperatorPolicy {
         }
     }
 
+    boolean isEmpty() {
+        return given.isEmpty();
+    }
+
     boolean paused() {
         return paused;
     }
@@ -105,7 +107,7 @@ final class OperatorPolicy {
      * @throws IllegalArgumentException if it is not clear which location is meant, or the values do not fit together
      */
     BackupPolicies applyTo(List<BackupPolicy> ofHost, List<Location> roots) {
-        if (given.isEmpty()) {
+        if (isEmpty()) {
             return new BackupPolicies(ofHost, paused, Optional.empty());
         }
         String names = String.join(", ", given);
@@ -117,15 +119,16 @@ final class OperatorPolicy {
         if (location()
                 .filter(named -> roots.stream().noneMatch(root -> root.contains(named)))
                 .isPresent()) {
-            throw new IllegalArgumentException("backup-location: '" + location().orElseThrow()
-                    + "' (expected: at or under one of the roots " + roots + "; backup-roots replaces them)");
+            throw new InvalidValueException(
+                    "backup-location: '" + location().orElseThrow() + "'",
+                    "at or under one of the roots " + roots + "; backup-roots replaces them");
         }
         String where = location()
                 .map(Location::toString)
                 .or(() -> ofHost.stream().findFirst().map(BackupPolicy::location))
                 .or(() -> roots.size() == 1 ? Optional.of(roots.get(0).toString()) : Optional.empty())
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "backup-location: none (expected: the directory or bucket for " + names + ")"));
+                .orElseThrow(() ->
+                        new InvalidValueException("backup-location: none", "the directory or bucket for " + names));
         BackupPolicy code = ofHost.isEmpty() ? BackupPolicy.at(where) : ofHost.get(0);
         BackupPolicy policy = change(code, where);
         KeepSettings keeping = new KeepSettings(policy, code, KeepSetting.among(given));
@@ -140,8 +143,7 @@ final class OperatorPolicy {
     /** Returns a policy with the operator's values in place of its own. */
     BackupPolicy change(BackupPolicy code, String where) {
         PlannedTimes times = code.times();
-        KeptPeriods periods = code.keepPeriods();
-        return new BackupPolicy(
+        BackupPolicy policy = new BackupPolicy(
                 where,
                 code.rule(),
                 every.over(code.backupInterval()),
@@ -158,11 +160,13 @@ final class OperatorPolicy {
                         verifyAt.over(times.verifications()),
                         proveAt.over(times.rehearsals()),
                         latestDelay.over(times.latestDelay())),
-                new KeptPeriods(
-                        daily.over(periods.daily(), 0),
-                        weekly.over(periods.weekly(), 0),
-                        monthly.over(periods.monthly(), 0),
-                        yearly.over(periods.yearly(), 0)));
+                code.keepPeriods());
+        for (Map.Entry<KeepSetting, Value<String>> period : periods.entrySet()) {
+            if (period.getValue().isSet) {
+                policy = period.getKey().addTo(policy, period.getValue().value.orElse("0"));
+            }
+        }
+        return policy;
     }
 
     private static OptionalInt count(Value<Integer> count, OptionalInt ofCode) {
@@ -172,7 +176,7 @@ final class OperatorPolicy {
     /** A 12 that means hours would make a backup every 12 seconds, and these would soon replace all older ones. */
     private static Duration duration(String text) {
         if (text.strip().matches("\\+?0*[1-9]\\d*")) {
-            throw new IllegalArgumentException("the unit is not clear (expected: s, m, h or d after the number)");
+            throw new InvalidValueException("the unit is not clear", "s, m, h or d after the number");
         }
         return TypedValues.duration(text).orElseThrow(() -> new IllegalArgumentException("no duration"));
     }
@@ -180,7 +184,7 @@ final class OperatorPolicy {
     /** Other tools read {@code 30} as days and {@code 6m} as months. As seconds and minutes, they would delete nearly all backups. */
     private static Duration age(String text) {
         if (text.strip().matches("\\+?\\d+ ?m?")) {
-            throw new IllegalArgumentException("the unit is not clear (expected: hours or days, such as 36h or 180d)");
+            throw new InvalidValueException("the unit is not clear", "hours or days, such as 36h or 180d");
         }
         return duration(text);
     }
@@ -205,14 +209,14 @@ final class OperatorPolicy {
         /**
          * Returns whether these settings have a value other than {@code none}.
          *
-         * @param setter of the policy, which checks the value while the error can still name the setting
+         * @param setter is tried on a sample policy, so that a bad value fails while the error can still name the setting
          */
         boolean read(
                 Settings settings, Setting setting, Function<String, T> parser, BiConsumer<BackupPolicy, T> setter) {
             settings.ifSet(setting, text -> {
                 set(TypedValues.is(text, "none") ? Optional.empty() : Optional.of(parser.apply(text)));
                 value.ifPresent(parsed -> setter.accept(BackupPolicy.at("s3://example"), parsed));
-                given.add(setting.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+                given.add(BackupSettings.name(setting));
             });
             return settings.value(setting).isPresent() && value.isPresent();
         }

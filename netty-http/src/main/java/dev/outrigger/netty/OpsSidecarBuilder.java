@@ -11,7 +11,9 @@ import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Authenticator;
+import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.StorageUsage;
@@ -22,9 +24,12 @@ import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.admin.MaintenanceRoutes;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.secrets.SecretStore;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
+import dev.outrigger.text.InvalidValueException;
+import dev.outrigger.text.TypedValues;
 import io.netty.channel.EventLoopGroup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +43,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Configures and starts an {@link OpsSidecar}. {@link OpsSidecar#builder} creates one.
@@ -53,10 +59,13 @@ import java.util.function.UnaryOperator;
  */
 public final class OpsSidecarBuilder implements Registrar {
 
+    private static final Pattern METRIC_NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]{0,199}");
+    private static final int MAX_CHARTS = 6;
+
     private final SidecarConfig config;
 
-    OpsSidecarBuilder(String nodeId) {
-        this.config = new SidecarConfig(nodeId);
+    OpsSidecarBuilder(SidecarConfig config) {
+        this.config = config;
     }
 
     /**
@@ -77,8 +86,62 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws dev.outrigger.file.UnusableFileException if the settings name a token file that cannot be used
      */
     public OpsSidecarBuilder settings(Settings settings) {
-        SidecarSettings.apply(settings, config);
+        settings.ifSet(Setting.ADDRESS, host -> listen(host, config.address.getPort()));
+        settings.ifSet(
+                Setting.PORT, port -> listen(config.address.getAddress().getHostAddress(), Integer.parseInt(port)));
+        settings.ifSet(
+                Setting.DRAIN_SECONDS,
+                text -> drainDelay(TypedValues.duration(text)
+                        .filter(delay -> delay.toSeconds() <= Integer.MAX_VALUE)
+                        .orElseThrow(IllegalArgumentException::new)));
+        settings.ifSet(Setting.LIVENESS_GRACE, text -> livenessGrace(durationWithUnit(text)));
+        settings.ifSet(Setting.TOKEN_FILE, file -> auth(BearerAuth.fromFile(Path.of(file))));
+        applyCertificate(settings);
+        settings.ifListed(Setting.ALLOWED_ADDRESSES, ranges -> {
+            config.access.allowed.clear();
+            config.access.allow(ranges);
+        });
+        settings.ifListed(Setting.TRUSTED_PROXIES, ranges -> {
+            config.access.trustedProxies.clear();
+            config.access.trustProxies(ranges);
+        });
+        settings.ifListed(Setting.HOST_NAMES, names -> {
+            config.access.hostNames.clear();
+            config.access.addHostNames(names);
+        });
+        settings.ifListed(Setting.METRICS_FEATURES, names -> {
+            config.metricsFeatures.clear();
+            if (names.size() != 1 || !TypedValues.is(names.get(0), "none")) {
+                names.forEach(name -> metricsFeature(TypedValues.constant(name, MetricsFeature.values())
+                        .orElseThrow(IllegalArgumentException::new)));
+            }
+        });
+        config.operatorSettings.add(settings);
         return this;
+    }
+
+    /** Reads a duration, or {@code none} as zero. It requires a unit, since a 30 that means minutes would be read as seconds. */
+    private static Duration durationWithUnit(String text) {
+        if (TypedValues.is(text, "none")) {
+            return Duration.ZERO;
+        }
+        return TypedValues.duration(text)
+                .filter(limit -> limit.isZero() || !text.strip().matches("\\+?\\d+"))
+                .orElseThrow(IllegalArgumentException::new);
+    }
+
+    /** The rules for certificates of clients stay as the code has set them. */
+    private void applyCertificate(Settings settings) {
+        settings.ifSet(Setting.CERTIFICATE_FILE, certificate -> {
+            Path key = settings.value(Setting.KEY_FILE).map(Path::of).orElseThrow(IllegalArgumentException::new);
+            Tls tls = Tls.pem(Path.of(certificate), key);
+            config.setTls(config.access.tls.map(tls::withClientsOf).orElse(tls));
+        });
+        settings.ifSet(Setting.KEY_FILE, key -> {
+            if (settings.value(Setting.CERTIFICATE_FILE).isEmpty()) {
+                throw new IllegalArgumentException();
+            }
+        });
     }
 
     /**
@@ -454,7 +517,15 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if there are more than six, or one is not a valid name of a metric
      */
     public OpsSidecarBuilder charts(String... metricNames) {
-        config.setCharts(List.of(metricNames));
+        if (metricNames.length > MAX_CHARTS) {
+            throw new InvalidValueException("charts: " + metricNames.length, "<= " + MAX_CHARTS);
+        }
+        for (String name : metricNames) {
+            if (!METRIC_NAME.matcher(name).matches()) {
+                throw new InvalidValueException("charts: '" + name + "'", "the name of a metric");
+            }
+        }
+        config.charts = List.of(metricNames);
         return this;
     }
 
@@ -626,7 +697,10 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if the prefix is malformed
      */
     public OpsSidecarBuilder adminPrefix(String prefix) {
-        config.setAdminPrefix(prefix);
+        if (!prefix.isEmpty() && (prefix.equals("/") || !PathTemplate.of(prefix).isLiteral())) {
+            throw new InvalidValueException("admin prefix: '" + prefix + "'", "empty, or /literal segments");
+        }
+        config.adminPrefix = prefix;
         return this;
     }
 
@@ -700,7 +774,10 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if the delay is negative
      */
     public OpsSidecarBuilder drainDelay(Duration delay) {
-        config.setDrainDelay(delay);
+        if (delay.isNegative()) {
+            throw new InvalidValueException("drain delay: " + delay, ">= 0");
+        }
+        config.drainDelay = delay;
         return this;
     }
 
@@ -801,7 +878,9 @@ public final class OpsSidecarBuilder implements Registrar {
      * @param wallClock provides the times that responses show, and the time against which certificates are checked
      */
     public OpsSidecarBuilder clocks(LongSupplier nanoTime, InstantSource wallClock) {
-        config.setClocks(nanoTime, wallClock);
+        config.nanoTime = requireNonNull(nanoTime, "nanoTime");
+        config.wallClock = requireNonNull(wallClock, "wallClock");
+        config.health.clocks(nanoTime, wallClock);
         return this;
     }
 

@@ -1,7 +1,5 @@
 package dev.outrigger.netty;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.cluster.PeerCredentials;
@@ -12,11 +10,11 @@ import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
-import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.StorageUsage;
+import dev.outrigger.netty.internal.http1.HttpLimits;
 import dev.outrigger.netty.internal.server.BindAddress;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.ops.Registrar.ShutdownHook;
@@ -26,6 +24,7 @@ import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.secrets.SecretStore;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.shard.ShardRule;
+import dev.outrigger.text.InvalidValueException;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,15 +42,13 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** The settings of a sidecar, with their defaults. Each value is checked before it is set. Used by one thread. */
+/** The settings of a sidecar, with their defaults. The builder checks each value before it sets it. Used by one thread. */
 final class SidecarConfig {
 
-    /** Each connection needs memory. */
+    /** The limit for all addresses together. It bounds the memory that clients can take from the host. */
     static final int MAX_CONNECTIONS = 256;
 
     private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
-    private static final Pattern METRIC_NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]{0,199}");
-    private static final int MAX_CHARTS = 6;
 
     final String nodeId;
     final HealthMonitorBuilder health = HealthMonitor.builder();
@@ -80,6 +77,7 @@ final class SidecarConfig {
     boolean clientStatsEnabled = true;
     boolean statusPageEnabled = true;
     List<String> charts = List.of();
+    HttpLimits limits = HttpLimits.DEFAULT;
     Duration drainDelay = Duration.ofSeconds(16);
     Optional<ClusterMembership> cluster = Optional.empty();
     PeerCredentials peerCredentials = PeerCredentials.none();
@@ -94,8 +92,7 @@ final class SidecarConfig {
 
     SidecarConfig(String nodeId) {
         if (!NODE_ID.matcher(nodeId).matches()) {
-            throw new IllegalArgumentException(
-                    "node id: '" + nodeId + "' (expected: 1 to 128 visible ASCII characters)");
+            throw new InvalidValueException("node id: '" + nodeId + "'", "1 to 128 visible ASCII characters");
         }
         this.nodeId = nodeId;
         health.member(nodeId);
@@ -106,11 +103,11 @@ final class SidecarConfig {
 
     static InetSocketAddress resolve(String host, int port) {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("port: " + port + " (expected: 0 to 65535)");
+            throw new InvalidValueException("port: " + port, "0 to 65535");
         }
         InetSocketAddress resolved = new InetSocketAddress(host, port);
         if (resolved.isUnresolved()) {
-            throw new IllegalArgumentException("host: '" + host + "' (expected: an address or a name that resolves)");
+            throw new InvalidValueException("host: '" + host + "'", "an address or a name that resolves");
         }
         return resolved;
     }
@@ -126,8 +123,9 @@ final class SidecarConfig {
             reserved += listener.maxConnections();
         }
         if (reserved > MAX_CONNECTIONS / 2) {
-            throw new IllegalArgumentException("max connections of all listeners: " + reserved + " (expected: <= "
-                    + MAX_CONNECTIONS / 2 + ", so that the main address has the others)");
+            throw new InvalidValueException(
+                    "max connections of all listeners: " + reserved,
+                    "<= " + MAX_CONNECTIONS / 2 + ", so that the main address has the others");
         }
         List<Listener> all = new ArrayList<>();
         all.add(new Listener(
@@ -139,12 +137,6 @@ final class SidecarConfig {
     void setTls(Tls tls) {
         checkCertificates();
         access.tls = Optional.of(tls);
-    }
-
-    void setClocks(LongSupplier newNanoTime, InstantSource newWallClock) {
-        nanoTime = requireNonNull(newNanoTime, "nanoTime");
-        wallClock = requireNonNull(newWallClock, "wallClock");
-        health.clocks(newNanoTime, newWallClock);
     }
 
     void addListener(Listener listener) {
@@ -175,25 +167,6 @@ final class SidecarConfig {
         }
     }
 
-    void setCharts(List<String> metricNames) {
-        if (metricNames.size() > MAX_CHARTS) {
-            throw new IllegalArgumentException("charts: " + metricNames.size() + " (expected: <= " + MAX_CHARTS + ")");
-        }
-        for (String name : metricNames) {
-            if (!METRIC_NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException("charts: '" + name + "' (expected: the name of a metric)");
-            }
-        }
-        charts = metricNames;
-    }
-
-    void setDrainDelay(Duration delay) {
-        if (delay.isNegative()) {
-            throw new IllegalArgumentException("drain delay: " + delay + " (expected: >= 0)");
-        }
-        drainDelay = delay;
-    }
-
     void joinCluster(ClusterProvider provider) {
         CallTracker calls = new CallTracker(() -> nanoTime.getAsLong()); // The clock may be set later.
         ClusterStateCheck stateCheck = new ClusterStateCheck(provider, calls);
@@ -204,19 +177,10 @@ final class SidecarConfig {
 
     void addProbe(ConnectivityProbe probe) {
         if (probes.stream().anyMatch(other -> other.name().equals(probe.name()))) {
-            throw new IllegalArgumentException(
-                    "probe: '" + probe.name() + "' (expected: a name that no other probe has)");
+            throw new InvalidValueException("probe: '" + probe.name() + "'", "a name that no other probe has");
         }
         Connectivity.registerIfRequired(probe, health);
         probes.add(probe);
-    }
-
-    void setAdminPrefix(String prefix) {
-        if (!prefix.isEmpty() && (prefix.equals("/") || !PathTemplate.of(prefix).isLiteral())) {
-            throw new IllegalArgumentException(
-                    "admin prefix: '" + prefix + "' (expected: empty, or /literal segments)");
-        }
-        adminPrefix = prefix;
     }
 
     /** Returns whether the node is a single node: as the host says, or else if it is in no cluster. */

@@ -2,10 +2,13 @@ package dev.outrigger.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.http.internal.IpRange;
 import dev.outrigger.metrics.MetricsFeature;
+import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +25,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SidecarSettingsTest {
 
     private final SidecarConfig config = new SidecarConfig("node-1");
+
+    /** A builder refuses an empty value only if it reads the setting. */
+    @Test
+    void theBuilderReadsEverySettingButThoseOfBackups() {
+        for (Setting setting : Setting.values()) {
+            Settings empty = Settings.of(Map.of(BackupSettings.name(setting), ""));
+            Throwable refusal = catchThrowable(() -> OpsSidecar.builder("node").settings(empty));
+            assertThat(refusal == null)
+                    .as("OpsSidecarBuilder.settings ignores %s", setting)
+                    .isEqualTo(BackupSettings.isOfBackups(setting));
+        }
+    }
 
     @Test
     void aSettingReplacesWhatTheCodeHasSet() {
@@ -59,7 +74,7 @@ final class SidecarSettingsTest {
                 directory.resolve("node.properties"),
                 "port=9100\ndrain-seconds=" + delay + "\nallowed-addresses=127.0.0.1, 10.0.0.0/8,\n");
 
-        SidecarSettings.apply(Settings.fromFile(file), config);
+        new OpsSidecarBuilder(config).settings(Settings.fromFile(file));
 
         assertThat(config.address.getPort()).isEqualTo(9100);
         assertThat(config.drainDelay).isEqualTo(Duration.ofSeconds(30));
@@ -123,6 +138,6 @@ final class SidecarSettingsTest {
     }
 
     private void apply(Map<String, String> settings) {
-        SidecarSettings.apply(Settings.of(settings), config);
+        new OpsSidecarBuilder(config).settings(Settings.of(settings));
     }
 }
