@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;
@@ -80,7 +80,8 @@ class ReleasedNodeTest {
                             .results()
                             .map(reason -> reason.group(1)))
                     .as("only the stored reason tells doubt from damage")
-                    .anyMatch(FailedReadException::isReason);
+                    .anyMatch(
+                            reason -> Damage.decode(Damage.Kind.CORRUPT, reason).kind() == Damage.Kind.UNREAD);
 
             host.operator.backUp("tuesday", "wednesday");
             assertThat(host.operator.listed("status")).isEqualTo(Map.of("monday", "damaged", "wednesday", "completed"));

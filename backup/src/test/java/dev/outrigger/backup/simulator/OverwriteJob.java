@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
 import dev.outrigger.backup.internal.operation.restore.RestoredTable;
 import dev.outrigger.backup.internal.operation.restore.TableState;
+import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
@@ -89,7 +90,8 @@ final class OverwriteJob extends SimulatedJob {
                 store,
                 Throttle.NONE,
                 1,
-                (location, damaged, file, reason) -> simulation.reportDamage(node, damaged, file.name(), reason),
+                (location, damaged, file, damage) ->
+                        simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
                 new RestorePriority());
     }
 

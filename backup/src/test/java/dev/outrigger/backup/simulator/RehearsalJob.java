@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.restore.BackupTable;
 import dev.outrigger.backup.internal.operation.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.operation.restore.TableRehearsal;
+import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
@@ -73,7 +74,8 @@ final class RehearsalJob extends RestoreJob {
                 new MemoryPlanStore(),
                 Throttle.NONE,
                 1,
-                (location, damaged, file, reason) -> simulation.reportDamage(node, damaged, file.name(), reason),
+                (location, damaged, file, damage) ->
+                        simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
                 new RestorePriority());
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {

@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.operation.deletion.GarbageCollection;
 import dev.outrigger.backup.internal.operation.deletion.MarkerCleanup;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -420,12 +421,12 @@ final class SimulatedActions {
     }
 
     /** Stores the damage that a restore has found, as its node does. */
-    void recordDamage(SimulatedNode node, BackupId id, ObjectName file, String reason) {
+    void recordDamage(SimulatedNode node, BackupId id, DamagedFile found) {
         BackupContext context = node.newProcess();
         List<Manifest> before = checks.backups();
-        simulation.start(node, "record damage of " + file, Deleter.OF_OTHERS, repository -> {
-            List<VerificationResult> results =
-                    new BackupVerifier(context, repository, JobControl.NONE).recordDamage(id, file, reason);
+        simulation.start(node, "record damage of " + found.file(), Deleter.OF_OTHERS, repository -> {
+            List<VerificationResult> results = new BackupVerifier(context, repository, JobControl.NONE)
+                    .recordDamage(id, found.file(), found.damage());
             if (!results.isEmpty() && !simulation.hadFault()) { // It does not tell whether the result is stored.
                 checks.requireShared(results.get(results.size() - 1), before); // Its own is the last.
             }

@@ -4,9 +4,9 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -414,10 +414,10 @@ final class Simulation {
     }
 
     /** Receives what a restore takes for damage. */
-    void reportDamage(SimulatedNode node, BackupId backup, ObjectName file, String reason) {
-        checks.reportDamage(backup, file);
+    void reportDamage(SimulatedNode node, BackupId backup, DamagedFile found) {
+        checks.reportDamage(backup, found.file());
         if (hasIncrements && nodes.contains(node)) {
-            actions.recordDamage(node, backup, file, reason);
+            actions.recordDamage(node, backup, found);
         }
     }
 

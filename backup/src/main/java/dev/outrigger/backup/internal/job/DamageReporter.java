@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
@@ -35,24 +36,29 @@ public final class DamageReporter implements DamageListener {
         this.metrics = metrics;
     }
 
-    /** Several shards fail at once. One after the other, the later ones find their damage stored. */
+    /** Handles one report at a time, so that shards which fail together do not store the same damage twice. */
     @Override
-    public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
+    public void damaged(Location location, BackupId backup, BackupFile file, Damage damage) {
         StoreWatch.current().call(() -> {
             synchronized (locks.computeIfAbsent(location, any -> new Object())) {
-                store(location, backup, file, reason);
+                store(location, backup, file, damage);
                 return true;
             }
         });
     }
 
-    private void store(Location location, BackupId backup, BackupFile file, String reason) {
+    private void store(Location location, BackupId backup, BackupFile file, Damage damage) {
         try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
-                    .recordDamage(backup, file.name(), reason)
+                    .recordDamage(backup, file.name(), damage)
                     .forEach(metrics.at(location)::recordDamage);
         } catch (IOException | RejectedRequestException | RuntimeException e) {
-            LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file.name(), reason, e);
+            LOG.warn(
+                    "Backup {}: file {} is damaged, which could not be stored: {}",
+                    backup,
+                    file.name(),
+                    damage.reason(),
+                    e);
         }
     }
 }

@@ -1,8 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
-import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
-import dev.outrigger.backup.internal.repository.pieces.Piece;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
@@ -14,50 +12,39 @@ import java.util.Optional;
  *
  * @param file the name of the file
  * @param shardName the name of the shard that the file contains, if it is an archive and the shard has a name
- * @param state of the file
- * @param reason for people
  */
-public record DamagedFile(ObjectName file, Optional<String> shardName, FileState state, String reason) {
+public record DamagedFile(ObjectName file, Optional<String> shardName, Damage damage) {
 
-    public static DamagedFile missing(ObjectName file) {
-        return new DamagedFile(file, Optional.empty(), FileState.MISSING, BackupFile.missing(file));
+    public DamagedFile(ObjectName file, Damage damage) {
+        this(file, Optional.empty(), damage);
     }
 
-    public static DamagedFile corrupt(ObjectName file, String reason) {
-        return new DamagedFile(file, Optional.empty(), FileState.CORRUPT, reason);
+    /** Returns the state that is stored and counted. The list of a missing piece counts as a missing file. */
+    public FileState state() {
+        return damage.kind() == Damage.Kind.MISSING ? FileState.MISSING : FileState.CORRUPT;
     }
 
-    /** Returns a file in the state that a reason tells. The list of a missing piece counts as a missing file. */
-    public static DamagedFile of(ObjectName file, String reason) {
-        return new DamagedFile(
-                file,
-                Optional.empty(),
-                Piece.isMissing(reason) || reason.equals(BackupFile.missing(file))
-                        ? FileState.MISSING
-                        : FileState.CORRUPT,
-                reason);
+    public String reason() {
+        return damage.reason();
     }
 
     /** Tells whether the store has not returned the file, which may be intact. It counts as corrupt, since earlier releases know no third state. */
     public boolean isDoubt() {
-        return FailedReadException.isReason(reason);
-    }
-
-    public DamagedFile withShardName(Optional<String> newName) {
-        return new DamagedFile(file, newName, state, reason);
+        return damage.kind() == Damage.Kind.UNREAD;
     }
 
     void write(JsonWriter json) {
         json.field("file", file.value());
         shardName.ifPresent(name -> json.field("shard_name", name));
-        json.field("state", state.label()).field("reason", reason);
+        json.field("state", state().label()).field("reason", reason());
     }
 
     static DamagedFile read(JsonObject json) {
+        FileState state = FileState.valueOf(json.string("state").toUpperCase(Locale.ROOT));
+        Damage.Kind stated = state == FileState.MISSING ? Damage.Kind.MISSING : Damage.Kind.CORRUPT;
         return new DamagedFile(
                 new ObjectName(json.string("file")),
                 json.optionalString("shard_name"),
-                FileState.valueOf(json.string("state").toUpperCase(Locale.ROOT)),
-                json.string("reason"));
+                Damage.decode(stated, json.string("reason")));
     }
 }

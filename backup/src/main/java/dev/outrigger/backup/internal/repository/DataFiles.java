@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.base.encryption.Encryption;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
@@ -60,7 +61,7 @@ public final class DataFiles {
         return identities(recipients).canRead(recipients);
     }
 
-    /** Rejects a request with {@code UNUSABLE} if it cannot. */
+    /** Rejects a request with {@code UNUSABLE} if this node has no key for files with some recipients. */
     public void requireKey(Recipients recipients) throws RejectedRequestException {
         if (!canRead(recipients)) {
             throw new RejectedRequestException(Reason.UNUSABLE, describeMissingKey(recipients));
@@ -142,9 +143,9 @@ public final class DataFiles {
         UnaryOperator<InputStream> decryption = decryption(file);
         byte[] stored = StoredFile.of(store, file.name())
                 .read(TableMetadata.MAX_BYTES + MAX_ENCRYPTION_BYTES)
-                .orElseThrow(() -> new BadManifestException(BackupFile.missing(file.name())));
+                .orElseThrow(() -> new BadManifestException(Damage.missing(file.name())));
         if (!file.matches(stored.length, Sha256.of(stored))) {
-            throw new BadManifestException(BackupFile.differs(file.name()));
+            throw new BadManifestException(Damage.differs(file.name()));
         }
         TableMetadata metadata = file.recipients().encrypt()
                 ? decrypt(decryption.apply(new ByteArrayInputStream(stored)), file, table.name())
@@ -168,9 +169,9 @@ public final class DataFiles {
         }
     }
 
-    /** Returns the reason for a damaged file that is encrypted. It is stored at the location, so it quotes nothing of the content. */
-    static String undecryptable(BackupFile file) {
-        return "file: " + file.name() + " cannot be decrypted, or has changed since it was written";
+    /** Returns the damage of an encrypted file. Its reason is stored at the location, so it quotes nothing of the content. */
+    static Damage undecryptable(BackupFile file) {
+        return Damage.corrupt(file.name(), "cannot be decrypted, or has changed since it was written");
     }
 
     /** Reads every stored byte of a file, and tells whether it has the expected length and hash. Needs no key. */

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveReader;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
-import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceInput;
@@ -38,19 +38,18 @@ public final class ShardDownload {
      *
      * @throws MissingKeyException if this node lacks the key
      * @throws StoreException if the store fails
-     * @throws BadManifestException if the archive does not exist, or contains another shard
-     * @throws CorruptArchiveException if the archive differs from its manifest
+     * @throws CorruptArchiveException if the archive is missing, differs from its manifest, or contains another shard
      * @throws IOException if the files cannot be written
      * @throws InterruptedException if the thread was interrupted
      */
     public void fetch(TableName table, ManifestShard shard, ArchiveDestination destination)
-            throws IOException, InterruptedException, BadManifestException {
+            throws IOException, InterruptedException {
         UnaryOperator<InputStream> decryption = repository.files().decryption(shard.file());
         ArchiveHeader header = shard.pieces().isPresent()
                 ? readPieces(shard, decryption, destination)
                 : readArchive(shard, decryption, destination);
         if (header.shard().id() != shard.id() || !header.table().equals(table)) {
-            throw new BadManifestException("file: " + shard.file().name() + " holds another shard");
+            throw new CorruptArchiveException(Damage.corrupt(shard.file().name(), "holds another shard"));
         }
 
         control.shardDone();
@@ -58,11 +57,11 @@ public final class ShardDownload {
 
     private ArchiveHeader readArchive(
             ManifestShard shard, UnaryOperator<InputStream> decryption, ArchiveDestination destination)
-            throws IOException, InterruptedException, BadManifestException {
-        try (InputStream in = repository
-                .read(shard.file())
-                .orElseThrow(() ->
-                        new BadManifestException(BackupFile.missing(shard.file().name())))) {
+            throws IOException, InterruptedException {
+        BackupFile file = shard.file();
+        InputStream in =
+                repository.read(file).orElseThrow(() -> new CorruptArchiveException(Damage.missing(file.name())));
+        try (in) {
             return ShardArchiveReader.read(in, decryption, shard.summary(), destination, transferControl);
         } catch (CorruptArchiveException e) {
             throw withoutSecrets(e, shard);

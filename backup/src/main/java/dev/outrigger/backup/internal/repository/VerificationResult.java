@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
@@ -48,8 +49,8 @@ public record VerificationResult(
                 found.stream().limit(MAX_FINDINGS).toList());
     }
 
-    public static VerificationResult ofCorruptManifest(BackupId id, String reason) {
-        DamagedFile finding = DamagedFile.corrupt(new BackupNames(id).manifest(), reason);
+    public static VerificationResult ofCorruptManifest(BackupId id, Damage damage) {
+        DamagedFile finding = new DamagedFile(new BackupNames(id).manifest(), damage);
         return new VerificationResult(id, Optional.empty(), true, 0, 0, 1, List.of(finding));
     }
 
@@ -111,12 +112,12 @@ public record VerificationResult(
         return findings.stream().anyMatch(DamagedFile::isDoubt);
     }
 
-    /** Tells whether this result says all that a finding does. A result that has no room for more findings does. */
+    /** Tells whether a finding adds nothing to this result. That is also so if the result has no room for more findings. */
     boolean covers(DamagedFile found) {
         return !isComplete()
                 || findings.stream()
                         .anyMatch(known -> known.file().equals(found.file())
-                                && (!known.isDoubt() || known.reason().equals(found.reason())));
+                                && (!known.isDoubt() || known.damage().equals(found.damage())));
     }
 
     /** Tells whether all files are undamaged. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -21,7 +21,7 @@ final class FoundDamage {
     private final Set<PieceName> pieces = ConcurrentHashMap.newKeySet();
 
     void add(DamagedFile file) {
-        Piece.namedBy(file.reason()).ifPresent(pieces::add);
+        file.damage().piece().ifPresent(pieces::add);
     }
 
     boolean isIn(SeriesId series) {
@@ -30,7 +30,8 @@ final class FoundDamage {
 
     /** Tells whether an incremental backup uses one of the pieces, or has a damaged list. Reads only the lists. */
     boolean affects(BackupRepository repository, Manifest backup) throws IOException {
-        PieceStore.Check check = piece -> pieces.contains(piece.name()) ? Optional.of("damaged") : Optional.empty();
+        PieceStore.Check check =
+                piece -> Optional.of(piece.name()).filter(pieces::contains).map(Damage::differs);
         try {
             for (ManifestTable table : backup.completedTables()) {
                 for (ManifestShard shard : table.shards()) {

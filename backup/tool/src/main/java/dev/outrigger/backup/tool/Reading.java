@@ -1,9 +1,8 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
-import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.archive.tar.ZstdNativeLibrary;
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -30,7 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Reads parts of a backup with the library's verification, and reports those that are damaged or were not returned. Used once. */
 final class Reading {
 
-    private static final String UNREAD = "unread";
     private static final int MAX_PARALLEL_SHARDS = 4;
 
     /** An archive of an earlier version can list all its files at once. */
@@ -47,7 +45,7 @@ final class Reading {
         this.parts = parts;
     }
 
-    private record Finding(BackupPart part, String state, String reason, Optional<StoreException> failure) {}
+    private record Finding(BackupPart part, String state, Damage damage, Optional<StoreException> failure) {}
 
     /** Reads several shards at once, with a progress bar on a terminal. */
     void inParallel(PartReceiver receiver, Invocation invocation) throws IOException {
@@ -107,10 +105,10 @@ final class Reading {
         output.array("findings");
         found.forEach(finding -> report(output, finding));
         List<Finding> unread =
-                found.stream().filter(finding -> finding.state().equals(UNREAD)).toList();
+                found.stream().filter(finding -> finding.failure().isPresent()).toList();
         String ofAll = " of " + Wording.count(parts.size(), "file");
         int damaged = found.size() - unread.size();
-        if (found.stream().anyMatch(finding -> finding.reason().endsWith(CorruptArchiveException.LATER_VERSION))) {
+        if (found.stream().anyMatch(finding -> finding.damage().kind() == Damage.Kind.NEWER_FORMAT)) {
             throw new ToolException(
                     ExitCode.DAMAGED,
                     "Backup " + backup.id().clientId() + " has files in a newer format, which may be intact."
@@ -128,7 +126,7 @@ final class Reading {
                     ExitCode.STORE,
                     Sentences.join(
                             "The store has not returned " + unread.size() + ofAll + ", which may be intact",
-                            unread.get(0).reason()),
+                            unread.get(0).damage().reason()),
                     unread.get(0).failure().orElse(null));
         }
     }
@@ -138,12 +136,12 @@ final class Reading {
         output.line(finding.state() + ": " + part.file().name() + " (table "
                 + part.table().name() + ", "
                 + part.shard().map(shard -> "shard " + shard.describe()).orElse("metadata") + "): "
-                + BackupFile.sentence(finding.reason()));
+                + finding.damage().sentence());
         output.element(json -> json.field("file", part.file().name().value())
                 .field("table", part.table().name().value())
                 .anyField("shard", part.shard().map(ManifestShard::id).orElse(null))
                 .field("state", finding.state())
-                .field("reason", finding.reason()));
+                .field("reason", finding.damage().reason()));
     }
 
     /** Records the findings, and passes everything on. */
@@ -170,7 +168,7 @@ final class Reading {
         @Override
         public void ended(BackupPart part, Optional<DamagedFile> damage) throws IOException {
             damage.ifPresent(file -> findings.put(
-                    part.file().name(), new Finding(part, file.state().label(), file.reason(), Optional.empty())));
+                    part.file().name(), new Finding(part, file.state().label(), file.damage(), Optional.empty())));
             damage.ifPresent(at.damage()::add);
             receiver.ended(part, damage);
         }
@@ -181,9 +179,8 @@ final class Reading {
             if (repository.stat(new BackupNames(backup.id()).manifest()).isEmpty()) {
                 throw failure;
             }
-            findings.put(
-                    part.file().name(),
-                    new Finding(part, UNREAD, ToolException.describe(failure), Optional.of(failure)));
+            Damage unread = Damage.of(Damage.Kind.UNREAD, ToolException.describe(failure));
+            findings.put(part.file().name(), new Finding(part, "unread", unread, Optional.of(failure)));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -27,7 +28,7 @@ class ListTest extends ToolTestBase {
         backups.record(
                 backups.backup("rotten"),
                 VerificationName.Outcome.DAMAGED,
-                DamagedFile.missing(new ObjectName("x.tar.zst")));
+                new DamagedFile(new ObjectName("x.tar.zst"), Damage.missing(new ObjectName("x.tar.zst"))));
         backups.writer = "node-2";
         backups.backup("half", failed);
 

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.FileState;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.testing.AgeKey;
@@ -220,8 +220,7 @@ class ReleasedCommandLineTest extends ToolTestBase {
                 new DamagedFile(
                         new ObjectName("shard-0-orders-rotten.tar.zst"),
                         Optional.of("part-0"),
-                        FileState.MISSING,
-                        "gone"));
+                        Damage.of(Damage.Kind.MISSING, "gone")));
         Files.delete(backups.directory.resolve("shard-0-orders-rotten.tar.zst"));
         TestBackups.flipByte(backups.directory.resolve("shard-1-orders-rotten.tar.zst"));
         backups.backup("half", backups.table("half", "t", 1), ManifestTable.failed(new TableName("u"), "no snapshot"));

@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.RuleName;
@@ -101,7 +102,9 @@ class RestoreChoiceTest extends ChoiceTestBase {
     void recordedDamageFailsWithTheCandidatesAndACommandThatWorks() throws Exception {
         backup("b1");
         backups.record(
-                backup("b2"), Outcome.DAMAGED, DamagedFile.of(new ObjectName("shard-0-users-b2.tar.zst"), "missing"));
+                backup("b2"),
+                Outcome.DAMAGED,
+                new DamagedFile(new ObjectName("shard-0-users-b2.tar.zst"), Damage.of(Damage.Kind.CORRUPT, "missing")));
 
         Run run = refused(ExitCode.DAMAGED, "b2");
 

@@ -97,11 +97,10 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
         }
     }
 
-    private static HeaderDocument decode(JsonObject json, FileList.Parser listed) {
+    private static HeaderDocument decode(JsonObject json, FileList.Parser listed) throws CorruptArchiveException {
         long version = json.longValue("format_version");
         if (version != FORMAT_VERSION && version != CONTINUED_FORMAT_VERSION) {
-            throw new IllegalArgumentException(
-                    "it has the format_version " + version + ", " + CorruptArchiveException.LATER_VERSION);
+            throw CorruptArchiveException.newerFormat(ENTRY_NAME, version);
         }
         if (!json.string("compression").equals(COMPRESSION)) {
             throw new IllegalArgumentException("its compression is not " + COMPRESSION);

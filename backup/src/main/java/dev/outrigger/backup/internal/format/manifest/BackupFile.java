@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.Digests;
 import dev.outrigger.backup.store.ObjectName;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.text.Sentences;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,9 +25,6 @@ import java.util.Optional;
  */
 public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients recipients) {
 
-    /** Follows the name of a file or piece in the reason of a finding. */
-    public static final String DIFFERS = " has changed since it was written: its checksum is wrong";
-
     private static final int CHUNK_BYTES = 1 << 18;
 
     /** @throws IllegalArgumentException if the length is negative */
@@ -37,29 +34,13 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients 
         }
     }
 
-    /** Returns the reason for a file that does not exist. */
-    public static String missing(ObjectName name) {
-        return "file: " + name + " is missing";
-    }
-
-    /** Returns the reason for a file whose content is not the expected one. */
-    public static String differs(ObjectName name) {
-        return "file: " + name + DIFFERS;
-    }
-
-    /** Turns the reason of a finding into a sentence. Reasons are stored and parsed, so they keep their labels. */
-    public static String sentence(String reason) {
-        String text = reason.replaceFirst("^(file|piece): (?=\\S+ )", "File ");
-        return Sentences.join(text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1));
-    }
-
     /** Tells why what is at the location cannot be this file, without reading it; empty if it has the right length. */
-    public Optional<String> findDamage(Optional<StoredObject> found) {
+    public Optional<Damage> findDamage(Optional<StoredObject> found) {
         if (found.isEmpty()) {
-            return Optional.of(missing(name));
+            return Optional.of(Damage.missing(name));
         }
         return found.filter(stored -> stored.bytes() != bytes)
-                .map(stored -> "file: " + name + " has " + stored.bytes() + " bytes, but was written with " + bytes);
+                .map(stored -> Damage.corrupt(name, "has " + stored.bytes() + " bytes, but was written with " + bytes));
     }
 
     /** Tells whether what was read is the content of this file. */
@@ -92,7 +73,7 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients 
         json.field("file", name.value()).field("bytes", bytes).field("sha256", sha256.hex());
     }
 
-    /** @param name that the file must have: a document is never trusted for it */
+    /** Reads a file of a document. The caller gives the name, because a forged document could name a file of another backup. */
     static BackupFile read(JsonObject json, ObjectName name, Recipients recipients) {
         return new BackupFile(name, json.longValue("bytes"), new Sha256(json.string("sha256")), recipients);
     }

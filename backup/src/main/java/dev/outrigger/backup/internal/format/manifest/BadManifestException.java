@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.format.manifest;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.text.Sentences;
 import java.time.DateTimeException;
@@ -42,12 +43,18 @@ public final class BadManifestException extends Exception implements ExpectedFai
 
     private final Kind kind;
     private final String finding;
+    private final transient Damage damage;
 
     /** Creates an exception that says what is wrong. */
     public BadManifestException(String message) {
-        super(message);
+        this(Damage.of(Damage.Kind.CORRUPT, message));
+    }
+
+    public BadManifestException(Damage damage) {
+        super(damage.reason());
         this.kind = Kind.MALFORMED;
-        this.finding = message;
+        this.finding = damage.reason();
+        this.damage = damage;
     }
 
     /** Adds the remedy of the kind to the sentences that say what is wrong. */
@@ -55,6 +62,7 @@ public final class BadManifestException extends Exception implements ExpectedFai
         super(Sentences.join(reason, kind.remedy()));
         this.kind = kind;
         this.finding = reason;
+        this.damage = Damage.of(Damage.Kind.CORRUPT, String.valueOf(getMessage()));
     }
 
     /** Returns the message without the remedy of the kind, for a caller that knows a better one. */
@@ -76,5 +84,10 @@ public final class BadManifestException extends Exception implements ExpectedFai
 
     public Kind kind() {
         return kind;
+    }
+
+    /** Returns what a verification records about the document. */
+    public Damage damage() {
+        return damage;
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.SeriesFile;
@@ -69,7 +70,7 @@ final class BackupSeries {
         Optional<SeriesId> suspect = choice.withLostFile();
         if (suspect.isPresent()) {
             new ResultWriter(attempt.context(), repository, attempt.control())
-                    .recordInSeries(suspect.get(), "a membership file is missing");
+                    .recordInSeries(suspect.get(), Damage.of(Damage.Kind.MISSING, "a membership file is missing"));
         }
         return Optional.of(chosen);
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.internal.operation.verify.ResultWriter;
 import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.pieces.CommitCheck;
-import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
 import dev.outrigger.backup.internal.repository.series.Series;
 import dev.outrigger.backup.store.ArchivedObjectsException;
@@ -96,13 +96,13 @@ final class FinalCheck {
     private boolean haveTheirPieces(SeriesId series, List<ManifestShard> shards, PieceListing listing)
             throws IOException, BackupConflictException {
         CommitCheck check = new CommitCheck(repository.pieces(), listing, attempt.control());
-        List<Optional<String>> reasons =
+        List<Optional<Damage>> found =
                 repository.requests().map(shards, (ManifestShard shard) -> check.findDamage(shard));
         for (int i = 0; i < shards.size(); i++) {
-            Optional<String> reason = reasons.get(i);
-            if (reason.isPresent()) {
-                new ResultWriter(attempt.context(), repository, attempt.control()).recordInSeries(series, reason.get());
-                if (Piece.namedBy(reason.get())
+            if (found.get(i).isPresent()) {
+                Damage damage = found.get(i).get();
+                new ResultWriter(attempt.context(), repository, attempt.control()).recordInSeries(series, damage);
+                if (damage.piece()
                         .filter(piece ->
                                 !piece.writer().equals(attempt.request().id()))
                         .isPresent()) {
@@ -111,11 +111,7 @@ final class FinalCheck {
                 if (repository.hasEnded(series)) {
                     return false;
                 }
-                throw loss(
-                        Piece.namedBy(reason.get())
-                                .map(Object::toString)
-                                .orElse(shards.get(i).file().name().value()),
-                        "was removed from or changed at");
+                throw loss(damage.path(shards.get(i).file().name()), "was removed from or changed at");
             }
         }
         return true;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
@@ -250,7 +251,7 @@ public final class ShardBackup {
             ArchiveSummary summary =
                     run.write(target.base(), series.readable(), ShardArchiveWriter.tarBytes(target.files()), tar);
             files.finish(summary.sha256());
-            Optional<String> damage = run.damageOfBase();
+            Optional<Damage> damage = run.damageOfBase();
             if (damage.isPresent()) {
                 workers.recordDamage(series.series(), damage.get());
             }

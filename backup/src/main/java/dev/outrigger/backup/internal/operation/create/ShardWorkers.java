@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.verify.ResultWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -52,14 +53,14 @@ public final class ShardWorkers implements AutoCloseable {
         return task.join();
     }
 
-    /** One record is enough, since it searches the whole series. */
-    void recordDamage(SeriesId series, String reason) throws IOException {
+    /** Records only the first damage that a shard meets, because that searches the whole series. */
+    void recordDamage(SeriesId series, Damage damage) throws IOException {
         if (!recordsDamage.getAndSet(true)) {
             boolean isRecorded = false;
             try {
-                if (!new ResultWriter(context, repository, control).recordInSeries(series, reason)) {
-                    repository.endSeries(
-                            series); // This backup uploads the lost data again, so no later one would meet the damage.
+                if (!new ResultWriter(context, repository, control).recordInSeries(series, damage)) {
+                    // This backup uploads the lost data again, so no later one would meet the damage.
+                    repository.endSeries(series);
                 }
                 isRecorded = true;
             } finally {

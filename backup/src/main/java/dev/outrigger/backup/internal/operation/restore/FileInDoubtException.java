@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.store.StoreException;
@@ -14,9 +15,9 @@ final class FileInDoubtException extends StoreException {
 
     private final String description;
 
-    FileInDoubtException(BackupId backup, FailedReadException failure) {
+    FileInDoubtException(BackupId backup, BackupFile file, FailedReadException failure) {
         super(failure.kind(), failure.reason(), failure);
-        this.description = DamageText.of(backup, failure);
+        this.description = DamageText.of(backup, file, failure.damage());
     }
 
     @Override

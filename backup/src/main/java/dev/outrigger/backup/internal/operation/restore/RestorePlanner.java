@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -321,7 +322,7 @@ public final class RestorePlanner {
 
         List<Optional<StoredObject>> stored = repository.statReadable(files);
         for (int i = 0; i < files.size(); i++) {
-            Optional<String> damage = files.get(i).findDamage(stored.get(i));
+            Optional<Damage> damage = files.get(i).findDamage(stored.get(i));
             if (damage.isPresent()) {
                 throw damaged(request, files.get(i), damage.get());
             }
@@ -331,7 +332,7 @@ public final class RestorePlanner {
     private void requirePieces(RestoreRequest request, SeriesId series, List<ManifestShard> shards)
             throws IOException, RejectedRequestException {
         ArchivedPieces archived = repository.archivedPieces();
-        List<Series.Damage> damage = new CopyOnWriteArrayList<>();
+        List<Series.DamagedShard> damage = new CopyOnWriteArrayList<>();
         repository
                 .requests()
                 .atMost(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LISTING)
@@ -339,7 +340,7 @@ public final class RestorePlanner {
                         () -> new Series(repository, series).findMissing(shards).ifPresent(damage::add),
                         () -> archived.list(series));
         if (!damage.isEmpty()) {
-            throw damaged(request, damage.get(0).shard().file(), damage.get(0).reason());
+            throw damaged(request, damage.get(0).shard().file(), damage.get(0).damage());
         }
         uncheckedPieces = archived.requireNone(series, shards);
     }
@@ -364,7 +365,7 @@ public final class RestorePlanner {
             files.metadata(table);
         } catch (BadManifestException e) {
             BackupFile file = table.metadata().orElseThrow();
-            throw damaged(request, file, String.valueOf(e.getMessage()), DamageText.of(request.backup(), file, e));
+            throw damaged(request, file, e.damage(), DamageText.of(request.backup(), file, e));
         } catch (FailedReadException e) {
             throw unreadable(request, List.of(table), e);
         }
@@ -380,16 +381,16 @@ public final class RestorePlanner {
         if (file.isEmpty() || !repository.isDoubt(failure, request.backup())) {
             throw failure;
         }
-        return damaged(request, file.get(), failure.reason(), DamageText.of(request.backup(), failure));
+        return damaged(request, file.get(), failure.damage());
     }
 
-    private RejectedRequestException damaged(RestoreRequest request, BackupFile file, String reason) {
-        return damaged(request, file, reason, DamageText.of(request.backup(), file, reason));
+    private RejectedRequestException damaged(RestoreRequest request, BackupFile file, Damage damage) {
+        return damaged(request, file, damage, DamageText.of(request.backup(), file, damage));
     }
 
-    /** @param reason is stored, while the client gets the message */
-    private RejectedRequestException damaged(RestoreRequest request, BackupFile file, String reason, String message) {
-        context.damageListener().damaged(request.location(), request.backup(), file, reason);
+    /** Has the damage stored, and returns the rejection with the message for the client. */
+    private RejectedRequestException damaged(RestoreRequest request, BackupFile file, Damage damage, String message) {
+        context.damageListener().damaged(request.location(), request.backup(), file, damage);
         return new RejectedRequestException(Reason.UNUSABLE, message);
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
@@ -53,7 +54,7 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
             return repository.files().metadata(table);
         } catch (BadManifestException e) {
             BackupFile file = table.metadata().orElseThrow(() -> e);
-            report(file, String.valueOf(e.getMessage()));
+            report(file, e.damage());
             throw new BadManifestException(DamageText.of(backup, file, e));
         } catch (FailedReadException e) {
             throw unread(table.metadata().orElseThrow(), e);
@@ -65,10 +66,9 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
             throws IOException, InterruptedException, BadManifestException {
         try {
             download.fetch(table, shard, ArchiveDestination.directory(directory));
-        } catch (BadManifestException | CorruptArchiveException e) {
-            String reason = String.valueOf(e.getMessage());
-            report(shard.file(), reason);
-            throw new CorruptArchiveException(DamageText.of(backup, shard.file(), reason), e);
+        } catch (CorruptArchiveException e) {
+            report(shard.file(), e.damage());
+            throw new CorruptArchiveException(DamageText.of(backup, shard.file(), e.damage()), e);
         } catch (FailedReadException e) {
             throw unread(shard.file(), e);
         } catch (FileSystemException e) { // Each failure of the location has another type.
@@ -93,14 +93,14 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
         if (!repository.isDoubt(failure, backup)) {
             return failure;
         }
-        report(file, failure.reason());
-        return new FileInDoubtException(backup, failure);
+        report(file, failure.damage());
+        return new FileInDoubtException(backup, file, failure);
     }
 
-    private void report(BackupFile file, String reason) throws IOException, BadManifestException {
+    private void report(BackupFile file, Damage damage) throws IOException, BadManifestException {
         if (plan.isPresent()) {
             manifest(plan.get(), repository); // It was read for the first table, and a deleted backup is not damaged.
         }
-        context.damageListener().damaged(repository.location(), backup, file, reason);
+        context.damageListener().damaged(repository.location(), backup, file, damage);
     }
 }

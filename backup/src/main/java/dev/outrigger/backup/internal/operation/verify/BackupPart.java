@@ -1,9 +1,11 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.repository.DamagedFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,5 +31,9 @@ public record BackupPart(ManifestTable table, Optional<ManifestShard> shard) {
     /** Returns the file that contains this part. */
     public BackupFile file() {
         return shard.map(ManifestShard::file).or(table::metadata).orElseThrow();
+    }
+
+    DamagedFile damagedBy(Damage damage) {
+        return new DamagedFile(file().name(), shard.flatMap(ManifestShard::name), damage);
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -170,13 +171,13 @@ public final class BackupVerifier {
      * @return the new results of other backups of its series, and its own last; none if the backup does not exist any more
      * @throws IOException if the store fails
      */
-    public List<VerificationResult> recordDamage(BackupId id, ObjectName file, String reason) throws IOException {
+    public List<VerificationResult> recordDamage(BackupId id, ObjectName file, Damage damage) throws IOException {
         Optional<Manifest> backup = readable(id);
         if (backup.isEmpty()) {
             return List.of();
         }
         String token = backup.get().token();
-        List<DamagedFile> found = new ArrayList<>(List.of(verification.damagedFile(file, reason)));
+        List<DamagedFile> found = new ArrayList<>(List.of(new DamagedFile(file, verification.orMissing(file, damage))));
         ResultWriter writer = new ResultWriter(context, repository, control);
         List<VerificationResult> results = new ArrayList<>();
         for (VerificationResult affected :

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
@@ -38,14 +38,14 @@ final class HashCheck {
      *
      * @param known the pieces that need not be read; receives those of an intact shard
      */
-    Optional<String> findDamage(BackupPart part, Optional<ReadPieces> known) throws IOException, InterruptedException {
+    Optional<Damage> findDamage(BackupPart part, Optional<ReadPieces> known) throws IOException, InterruptedException {
         Progress progress = new Progress(part);
         TransferControl transfer =
                 new TransferControl(throttle, bytes -> control.transferred(progress.add(bytes)), control::awaitSlot);
         if (part.shard().flatMap(ManifestShard::pieces).isEmpty()) {
             return repository.files().matchesHash(part.file(), transfer)
                     ? Optional.empty()
-                    : Optional.of(BackupFile.differs(part.file().name()));
+                    : Optional.of(Damage.differs(part.file().name()));
         }
         Optional<ReadPieces.Reading> reading = known.map(ReadPieces::begin);
         Predicate<Piece> wanted = piece -> {
@@ -57,7 +57,7 @@ final class HashCheck {
             return false;
         };
         awaitThrottle(part);
-        Optional<String> damage = repository.pieces().findDamage(part.shard().orElseThrow(), wanted, transfer);
+        Optional<Damage> damage = repository.pieces().findDamage(part.shard().orElseThrow(), wanted, transfer);
         if (damage.isEmpty()) {
             reading.ifPresent(ReadPieces.Reading::pass);
         }

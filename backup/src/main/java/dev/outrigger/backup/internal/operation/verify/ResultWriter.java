@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.PieceName;
@@ -69,30 +69,29 @@ public final class ResultWriter {
      *
      * <p>Here the search comes before the mark, since the base may merely have been deleted.
      *
-     * @param reason why a file of the series is damaged
      * @return false if the store has failed, so that the series may lack its mark
      */
-    public boolean recordInSeries(SeriesId series, String reason) throws IOException {
+    public boolean recordInSeries(SeriesId series, Damage found) throws IOException {
         try {
-            search(series, reason);
+            search(series, found);
             return true;
         } catch (StoreException e) {
             // An old file that times out for ever must not prevent the new backup.
             LOG.warn(
                     "The incremental series {} has damage that could not be recorded. {} Verify its backups.",
                     series,
-                    BackupFile.sentence(reason),
+                    found.sentence(),
                     e);
             return false;
         }
     }
 
-    private void search(SeriesId series, String reason) throws IOException {
+    private void search(SeriesId series, Damage found) throws IOException {
         if (repository.pieces().isDamaged(series)) {
             return;
         }
         SharedDamage damage = new SharedDamage(repository, series);
-        damage.add(reason);
+        damage.add(found);
         damage.addMissing();
         List<VerificationResult> affected = damage.unrecorded(context.writer(), control);
         if (!affected.isEmpty()) {
@@ -119,7 +118,7 @@ public final class ResultWriter {
         mark(series.get(), own);
         try {
             SharedDamage damage = new SharedDamage(repository, series.get());
-            own.findings().forEach(finding -> damage.add(finding.reason()));
+            own.findings().forEach(finding -> damage.add(finding.damage()));
             if (reading.isPresent()) {
                 damage.addHidden(backup, own.findings(), reading.get());
             }
@@ -219,9 +218,12 @@ public final class ResultWriter {
                         result.id(),
                         finding.file(),
                         finding.isDoubt() ? "in doubt" : finding.state().label(),
-                        finding.reason().equals(BackupFile.missing(finding.file()))
-                                ? ""
-                                : " " + BackupFile.sentence(finding.reason())));
+                        details(finding.damage())));
+    }
+
+    /** Returns nothing if the file itself is missing, because its state already says so. */
+    private static String details(Damage damage) {
+        return damage.kind() == Damage.Kind.MISSING && damage.piece().isEmpty() ? "" : " " + damage.sentence();
     }
 
     private void report(String damage) {

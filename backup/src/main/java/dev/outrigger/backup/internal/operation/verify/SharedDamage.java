@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -40,12 +41,11 @@ final class SharedDamage {
     private final PieceStore pieces;
     private final Series series;
 
-    /** The reasons, by the damaged pieces. */
-    private final Map<PieceName, String> reasons = new HashMap<>();
+    private final Map<PieceName, Damage> byPiece = new HashMap<>();
 
     private final Set<RunId> runs = new HashSet<>();
 
-    /** Present if all lists are held against a listing. */
+    /** Present if the search also compares all piece lists with a listing of the pieces. */
     private Optional<PieceStore.Check> listing = Optional.empty();
 
     SharedDamage(BackupRepository repository, SeriesId series) throws IOException {
@@ -54,16 +54,16 @@ final class SharedDamage {
         this.series = new Series(repository, series);
     }
 
-    /** Adds the piece that the reason of a finding names, if it names one. */
-    void add(String reason) {
-        Piece.namedBy(reason).ifPresent(piece -> {
-            reasons.put(piece, reason);
+    /** Adds damage if it is that of a piece. Backups share no other files. */
+    void add(Damage damage) {
+        damage.piece().ifPresent(piece -> {
+            byPiece.put(piece, damage);
             runs.add(piece.run());
         });
     }
 
     Set<PieceName> pieces() {
-        return reasons.keySet();
+        return byPiece.keySet();
     }
 
     /** Adds all lists and pieces that are missing. What has removed one file has mostly removed others, and a job stops at the first. */
@@ -79,11 +79,11 @@ final class SharedDamage {
 
     /**
      * Reads the rest of each damaged shard. A reader stops at the first damaged piece, and other backups may share only later ones: the very
-     * first has the time of its backup.
+     * first piece contains the time of its backup, so no other backup has it.
      */
     void addHidden(Manifest damaged, List<DamagedFile> findings, TransferControl reading) throws IOException {
         PieceStore.Check collect = piece -> {
-            if (reasons.size() < MAX_PIECES && !reasons.containsKey(piece.name())) {
+            if (byPiece.size() < MAX_PIECES && !byPiece.containsKey(piece.name())) {
                 try {
                     pieces.findDamage(piece, reading).ifPresent(this::add);
                 } catch (FailedReadException e) {
@@ -93,7 +93,7 @@ final class SharedDamage {
             return Optional.empty();
         };
         Set<ObjectName> lists = findings.stream()
-                .filter(finding -> Piece.namedBy(finding.reason()).isPresent())
+                .filter(finding -> finding.damage().piece().isPresent())
                 .map(DamagedFile::file)
                 .collect(Collectors.toSet());
         for (ManifestShard shard : shardsOf(damaged)) {
@@ -110,7 +110,7 @@ final class SharedDamage {
     /** Returns a result for each affected backup, unless its stored results have that damage. */
     List<VerificationResult> unrecorded(WriterName writer, JobControl control) throws IOException {
         List<VerificationResult> results = new ArrayList<>();
-        if (listing.isEmpty() && reasons.isEmpty()) {
+        if (listing.isEmpty() && byPiece.isEmpty()) {
             return results;
         }
         series.searchBackups(writer, backup -> {
@@ -120,7 +120,7 @@ final class SharedDamage {
             if (!found.isEmpty()
                     && !repository.verifications().cover(backup.id(), found)
                     && repository.manifests().state(backup.id()).mayExist()) {
-                // A wrong hash needs no key to be found, and none to be found gone.
+                // This damage was found without a key, so a node without one may also clear it.
                 VerificationResult result = VerificationResult.of(backup.id(), backup.token(), found.size(), found);
                 results.add(backup.recipients().encrypt() ? result.ofStoredBytes() : result);
             }
@@ -151,15 +151,15 @@ final class SharedDamage {
 
     private Optional<DamagedFile> findingOf(Manifest backup, ManifestShard shard) throws IOException {
         return findDamage(backup, shard, this::knownDamage)
-                .map(reason -> DamagedFile.of(shard.file().name(), reason).withShardName(shard.name()));
+                .map(damage -> new DamagedFile(shard.file().name(), shard.name(), damage));
     }
 
-    private Optional<String> knownDamage(Piece piece) throws IOException, InterruptedException {
-        Optional<String> reason = Optional.ofNullable(reasons.get(piece.name()));
-        return reason.isPresent() || listing.isEmpty() ? reason : listing.get().findDamage(piece);
+    private Optional<Damage> knownDamage(Piece piece) throws IOException, InterruptedException {
+        Optional<Damage> damage = Optional.ofNullable(byPiece.get(piece.name()));
+        return damage.isPresent() || listing.isEmpty() ? damage : listing.get().findDamage(piece);
     }
 
-    private Optional<String> findDamage(Manifest backup, ManifestShard shard, PieceStore.Check check)
+    private Optional<Damage> findDamage(Manifest backup, ManifestShard shard, PieceStore.Check check)
             throws IOException {
         try {
             return pieces.findDamage(shard, check);
@@ -176,7 +176,7 @@ final class SharedDamage {
         }
     }
 
-    private Optional<String> doubt(FailedReadException failure, Manifest backup) throws IOException {
-        return repository.isDoubt(failure, backup.id()) ? Optional.of(failure.reason()) : Optional.empty();
+    private Optional<Damage> doubt(FailedReadException failure, Manifest backup) throws IOException {
+        return repository.isDoubt(failure, backup.id()) ? Optional.of(failure.damage()) : Optional.empty();
     }
 }

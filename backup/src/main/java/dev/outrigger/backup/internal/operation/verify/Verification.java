@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
@@ -85,7 +86,7 @@ public final class Verification {
                     id, manifest.token(), (int) manifest.files().count(), damaged);
             return known.isEmpty() && files.canRead(manifest.recipients()) ? result : result.ofStoredBytes();
         } catch (BadManifestException e) {
-            return VerificationResult.ofCorruptManifest(id, String.valueOf(e.getMessage()));
+            return VerificationResult.ofCorruptManifest(id, e.damage());
         }
     }
 
@@ -162,8 +163,7 @@ public final class Verification {
                         throw e;
                     }
                     part.shard().ifPresent(shard -> control.shardDone());
-                    return Optional.of(DamagedFile.corrupt(part.file().name(), e.reason())
-                            .withShardName(part.shard().flatMap(ManifestShard::name)));
+                    return Optional.of(part.damagedBy(e.damage()));
                 }
             });
         }
@@ -212,8 +212,7 @@ public final class Verification {
             Optional<StoredObject> found = stored.containsKey(part.file().name())
                     ? stored.get(part.file().name())
                     : repository.statReadable(List.of(part.file())).get(0);
-            damage = findDamage(part, found, receiver, known)
-                    .map(damaged -> damaged.withShardName(part.shard().flatMap(ManifestShard::name)));
+            damage = findDamage(part, found, receiver, known).map(part::damagedBy);
         } catch (StoreException e) {
             receiver.unread(part, e);
             return Optional.empty();
@@ -222,67 +221,56 @@ public final class Verification {
         return damage;
     }
 
-    private Optional<DamagedFile> findDamage(
+    private Optional<Damage> findDamage(
             BackupPart part, Optional<StoredObject> found, PartReceiver receiver, Optional<ReadPieces> known)
             throws IOException, InterruptedException {
-        if (known.isPresent() || !files.canRead(part.file().recipients())) {
-            return verifyStored(part, found, known);
-        }
-        if (checkSize(part.file(), found).isEmpty()) { // The length in a manifest is untrusted input.
+        boolean unpacks = known.isEmpty() && files.canRead(part.file().recipients());
+        Optional<Damage> visible = part.file().findDamage(found);
+        if (unpacks && visible.isEmpty()) { // The length in a manifest is untrusted input.
             hashes.awaitThrottle(part);
         }
-        return part.shard().isEmpty() ? verifyMetadata(part, receiver) : verifyShard(part, found, receiver);
+        if (unpacks && part.shard().isEmpty()) {
+            return verifyMetadata(part, receiver);
+        }
+        if (visible.isPresent()) {
+            part.shard().ifPresent(shard -> control.shardDone());
+            return visible;
+        }
+        return unpacks ? verifyShard(part, receiver) : verifyStored(part, known);
     }
 
-    private Optional<DamagedFile> verifyStored(
-            BackupPart part, Optional<StoredObject> found, Optional<ReadPieces> known)
+    private Optional<Damage> verifyStored(BackupPart part, Optional<ReadPieces> known)
             throws IOException, InterruptedException {
-        BackupFile file = part.file();
-        Optional<DamagedFile> damage = checkSize(file, found);
-        Optional<String> reason = damage.isEmpty() ? hashes.findDamage(part, known) : Optional.empty();
-        if (reason.isPresent()) {
-            damage = Optional.of(damagedFile(file.name(), reason.get()));
+        Optional<Damage> damage = hashes.findDamage(part, known);
+        if (damage.isPresent()) {
+            damage = Optional.of(orMissing(part.file().name(), damage.get()));
         }
         part.shard().ifPresent(shard -> control.shardDone());
         return damage;
     }
 
-    private Optional<DamagedFile> verifyMetadata(BackupPart part, PartReceiver receiver) throws IOException {
+    private Optional<Damage> verifyMetadata(BackupPart part, PartReceiver receiver) throws IOException {
         try {
             receiver.metadata(files.metadata(part.table()));
             return Optional.empty();
         } catch (BadManifestException e) {
-            return Optional.of(damagedFile(part.file().name(), String.valueOf(e.getMessage())));
+            return Optional.of(orMissing(part.file().name(), e.damage()));
         }
     }
 
-    private Optional<DamagedFile> verifyShard(BackupPart part, Optional<StoredObject> found, PartReceiver receiver)
+    private Optional<Damage> verifyShard(BackupPart part, PartReceiver receiver)
             throws IOException, InterruptedException {
-        Optional<DamagedFile> damage = checkSize(part.file(), found);
-        if (damage.isPresent()) {
-            control.shardDone();
-            return damage;
-        }
         try {
             download.fetch(part.table().name(), part.shard().orElseThrow(), receiver.destination(part));
             return Optional.empty();
-        } catch (BadManifestException | CorruptArchiveException e) {
+        } catch (CorruptArchiveException e) {
             control.shardDone();
-            return Optional.of(damagedFile(part.file().name(), String.valueOf(e.getMessage())));
+            return Optional.of(orMissing(part.file().name(), e.damage()));
         }
     }
 
-    private static Optional<DamagedFile> checkSize(BackupFile file, Optional<StoredObject> found) {
-        return file.findDamage(found)
-                .map(reason ->
-                        found.isEmpty() ? DamagedFile.missing(file.name()) : DamagedFile.corrupt(file.name(), reason));
-    }
-
-    /** Returns a file that is missing or corrupt. */
-    DamagedFile damagedFile(ObjectName file, String reason) throws IOException {
-
-        return !FailedReadException.isReason(reason) && repository.stat(file).isEmpty()
-                ? DamagedFile.missing(file)
-                : DamagedFile.of(file, reason);
+    /** Returns the damage that a reader has found, unless the file is gone. A file that is removed during a read can look corrupt. */
+    Damage orMissing(ObjectName file, Damage found) throws IOException {
+        return found.kind() != Damage.Kind.UNREAD && repository.stat(file).isEmpty() ? Damage.missing(file) : found;
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.context;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.store.Location;
@@ -8,10 +9,6 @@ import dev.outrigger.backup.store.Location;
 @FunctionalInterface
 public interface DamageListener {
 
-    /**
-     * Called when a file of a backup is missing, corrupt or in doubt.
-     *
-     * @param reason for people
-     */
-    void damaged(Location location, BackupId backup, BackupFile file, String reason);
+    /** Called when a file of a backup is missing, corrupt or in doubt. */
+    void damaged(Location location, BackupId backup, BackupFile file, Damage damage);
 }

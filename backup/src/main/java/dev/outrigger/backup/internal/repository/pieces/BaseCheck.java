@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
@@ -20,9 +21,9 @@ final class BaseCheck {
     private final BackupId backup;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final AtomicBoolean hasReadReplaced = new AtomicBoolean();
-    private final AtomicReference<@Nullable String> damage = new AtomicReference<>();
+    private final AtomicReference<@Nullable Damage> damage = new AtomicReference<>();
 
-    /** @param backup that wants to use the pieces */
+    /** Creates the check for a backup that wants to reuse pieces. */
     BaseCheck(PieceStore store, BackupId backup) {
         this.store = store;
         this.backup = backup;
@@ -54,8 +55,8 @@ final class BaseCheck {
     }
 
     /** Another version is no damage by itself: all pieces have one after a copy of the location. So only the first such piece is read. */
-    private Optional<String> findDamage(Piece piece, Optional<ObjectStatus> found) throws IOException {
-        Optional<String> visible = piece.findDamage(found.map(ObjectStatus::object));
+    private Optional<Damage> findDamage(Piece piece, Optional<ObjectStatus> found) throws IOException {
+        Optional<Damage> visible = piece.findDamage(found.map(ObjectStatus::object));
         if (visible.isPresent() || found.orElseThrow().archived() || hasReadReplaced.getAndSet(true)) {
             return visible;
         }
@@ -67,11 +68,11 @@ final class BaseCheck {
         }
     }
 
-    void addDamage(String reason) {
-        damage.compareAndSet(null, reason);
+    void addDamage(Damage found) {
+        damage.compareAndSet(null, found);
     }
 
-    Optional<String> damage() {
+    Optional<Damage> damage() {
         return Optional.ofNullable(damage.get());
     }
 }

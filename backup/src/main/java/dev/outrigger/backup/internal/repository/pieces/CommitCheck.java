@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -24,7 +25,7 @@ public final class CommitCheck {
     }
 
     /** Returns why a shard could not be restored. Takes one request if the listing has all its pieces. */
-    public Optional<String> findDamage(ManifestShard shard) throws IOException {
+    public Optional<Damage> findDamage(ManifestShard shard) throws IOException {
         control.throwIfStopped();
         try {
             return isListed(shard) ? Optional.empty() : store.findDamage(shard, this::findDamage);
@@ -48,17 +49,19 @@ public final class CommitCheck {
         }
     }
 
-    private Optional<String> findDamage(Piece piece) throws IOException, InterruptedException {
+    private Optional<Damage> findDamage(Piece piece) throws IOException, InterruptedException {
         if (listing.has(piece)) {
             return Optional.empty();
         }
         control.throwIfStopped();
         Optional<ObjectStatus> found = store.status(piece);
-        Optional<String> visible = piece.findDamage(found.map(ObjectStatus::object));
+        Optional<Damage> visible = piece.findDamage(found.map(ObjectStatus::object));
         if (visible.isPresent() || piece.isSame(found.orElseThrow().object())) {
             return visible;
         }
         // Another version is no damage by itself: a tool may have copied the piece onto itself.
-        return found.get().archived() ? Optional.of(piece.differs()) : store.findDamage(piece, TransferControl.NONE);
+        return found.get().archived()
+                ? Optional.of(Damage.differs(piece.name()))
+                : store.findDamage(piece, TransferControl.NONE);
     }
 }

@@ -1,11 +1,10 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
-import java.util.regex.Pattern;
 
 /** Thrown if the store has not returned a file, and the file may be the cause. The reason names the file, and then the reason of the store. */
 public final class FailedReadException extends StoreException {
@@ -15,25 +14,22 @@ public final class FailedReadException extends StoreException {
     /** How often a read must fail in a row before the file counts as unreadable. */
     private static final int READS = 3;
 
-    /** Stored results have these words, so they must not change. */
-    private static final String WORDS = " cannot be read: ";
-
-    private static final Pattern REASON = Pattern.compile("(file|piece): \\S+" + WORDS);
-
     private final String description;
     private final transient ObjectName file;
+    private final transient Damage damage;
     private final transient StoredFile.Read<?> again;
 
-    FailedReadException(ObjectName file, String label, StoreException failure, StoredFile.Read<?> again) {
-        super(failure.kind(), label + WORDS + failure.reason(), failure);
-        this.description = Sentences.join(BackupFile.sentence(label + " cannot be read"), failure.describe());
+    FailedReadException(ObjectName file, Damage damage, StoreException failure, StoredFile.Read<?> again) {
+        super(failure.kind(), damage.reason(), failure);
+        this.description = Sentences.join("File " + damage.path(file) + " cannot be read", failure.describe());
         this.file = file;
+        this.damage = damage;
         this.again = again;
     }
 
-    /** Tells whether a text is the {@linkplain #reason reason} of such an exception. */
-    public static boolean isReason(String text) {
-        return REASON.matcher(text).lookingAt();
+    /** Returns what is recorded if the failure persists. */
+    public Damage damage() {
+        return damage;
     }
 
     public ObjectName file() {
@@ -45,7 +41,7 @@ public final class FailedReadException extends StoreException {
         return true;
     }
 
-    /** The reason keeps the form in which it is stored. */
+    /** Returns whole sentences, unlike the reason, which has the form in which it is stored. */
     @Override
     public String describe() {
         return description;

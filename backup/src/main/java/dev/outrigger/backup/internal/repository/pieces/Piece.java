@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository.pieces;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.store.ObjectStatus;
@@ -26,8 +26,6 @@ public record Piece(PieceName name, long bytes, Sha256 sha256, long rawBytes, Sh
 
     private static final int FIELDS = 6;
     private static final Pattern PLAIN_VERSION = Pattern.compile("[!-~]{1,100}");
-    private static final String REASON = "piece: ";
-    private static final String MISSING = " is missing";
 
     /** @throws IllegalArgumentException if a length is not positive */
     public Piece {
@@ -59,19 +57,6 @@ public record Piece(PieceName name, long bytes, Sha256 sha256, long rawBytes, Sh
                 : Sha256.of(version.getBytes(UTF_8)).hex();
     }
 
-    /** Returns the piece that the reason of a finding names, if it names one. */
-    public static Optional<PieceName> namedBy(String reason) {
-        int end = reason.indexOf(' ', REASON.length());
-        return reason.startsWith(REASON) && end > 0
-                ? PieceName.parsePath(reason.substring(REASON.length(), end))
-                : Optional.empty();
-    }
-
-    /** Tells whether the reason of a finding is a missing piece. */
-    public static boolean isMissing(String reason) {
-        return reason.startsWith(REASON) && reason.endsWith(MISSING);
-    }
-
     byte[] line() {
         return (name + " " + bytes + " " + sha256 + " " + rawBytes + " " + id + " " + version + "\n")
                 .getBytes(US_ASCII);
@@ -87,22 +72,9 @@ public record Piece(PieceName name, long bytes, Sha256 sha256, long rawBytes, Sh
     }
 
     /** Tells why what is at the location cannot be this piece, without reading it; empty if it has the right length. */
-    public Optional<String> findDamage(Optional<StoredObject> found) {
+    public Optional<Damage> findDamage(Optional<StoredObject> found) {
         return found.isEmpty()
-                ? Optional.of(missing())
-                : found.filter(stored -> stored.bytes() != bytes).map(any -> differs());
-    }
-
-    /** Returns how a reason that concerns this piece begins. */
-    String label() {
-        return REASON + name;
-    }
-
-    String missing() {
-        return label() + MISSING;
-    }
-
-    String differs() {
-        return label() + BackupFile.DIFFERS;
+                ? Optional.of(Damage.missing(name))
+                : found.filter(stored -> stored.bytes() != bytes).map(any -> Damage.differs(name));
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CompressedInput;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
@@ -62,7 +63,8 @@ public final class PieceInput extends CompressedInput {
             return null;
         }
         Piece expected = piece.piece();
-        InputStream stored = piece.stored().orElseThrow(() -> new CorruptArchiveException(expected.missing()));
+        InputStream stored =
+                piece.stored().orElseThrow(() -> new CorruptArchiveException(Damage.missing(expected.name())));
         return new StoredInput(
                 stored, decryption, expected.bytes(), expected.sha256().hex());
     }
@@ -91,13 +93,13 @@ public final class PieceInput extends CompressedInput {
      * Closes this stream after the tar was found corrupt, and tells whether a piece is the reason. A decoder may fail before the end of the
      * piece, so its hash is checked by another read.
      */
-    public Optional<String> findDamagedPiece() throws IOException, InterruptedException {
+    public Optional<Damage> findDamagedPiece() throws IOException, InterruptedException {
         close();
         if (piece == null) {
             return Optional.empty();
         }
         return piece.stored().isEmpty()
-                ? Optional.of(piece.piece().missing())
+                ? Optional.of(Damage.missing(piece.piece().name()))
                 : store.findDamage(piece.piece(), TransferControl.NONE);
     }
 

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.archive.tar.Digests;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
@@ -138,12 +139,12 @@ public final class PieceList implements Closeable {
     }
 
     private static CorruptArchiveException missing(BackupFile file) {
-        return new CorruptArchiveException(BackupFile.missing(file.name()));
+        return new CorruptArchiveException(Damage.missing(file.name()));
     }
 
     private static void require(boolean matches, BackupFile file) throws CorruptArchiveException {
         if (!matches) {
-            throw new CorruptArchiveException(BackupFile.differs(file.name()));
+            throw new CorruptArchiveException(Damage.differs(file.name()));
         }
     }
 
@@ -191,14 +192,15 @@ public final class PieceList implements Closeable {
         try {
             piece = Piece.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new CorruptArchiveException("file: " + file.name() + " has a malformed line", e);
+            throw new CorruptArchiveException(
+                    Damage.corrupt(file.name(), "has a malformed line").reason(), e);
         }
         PieceName name = piece.name();
         if (!name.series().equals(expected.series())
                 || !runs.contains(name.run())
                 || name.encrypted() != file.recipients().encrypt()) {
-            throw new CorruptArchiveException("file: " + file.name() + " names " + name
-                    + ", which does not belong to this backup according to the manifest");
+            throw new CorruptArchiveException(Damage.corrupt(
+                    file.name(), "names " + name + ", which does not belong to this backup according to the manifest"));
         }
         return piece;
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
@@ -140,7 +141,7 @@ public final class PieceStore {
             return listed.confirm(piece)
                             || status(piece).filter(piece::isUnchanged).isPresent()
                     ? Optional.empty()
-                    : Optional.of(piece.differs());
+                    : Optional.of(Damage.differs(piece.name()));
         };
         return findDamage(shard, check).isEmpty();
     }
@@ -176,54 +177,55 @@ public final class PieceStore {
     @FunctionalInterface
     public interface Check {
 
-        /** Returns the reason, if there is damage. */
-        Optional<String> findDamage(Piece piece) throws IOException, InterruptedException;
+        Optional<Damage> findDamage(Piece piece) throws IOException, InterruptedException;
     }
 
-    /** Returns why the list of a shard is damaged, or else the first reason that a check returns for one of its pieces. */
-    public Optional<String> findDamage(ManifestShard shard, Check check) throws IOException, InterruptedException {
+    /** Returns the damage of the list of a shard, or else the first damage that a check finds in one of its pieces. */
+    public Optional<Damage> findDamage(ManifestShard shard, Check check) throws IOException, InterruptedException {
         try (PieceList list = list(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
-                Optional<String> damage = check.findDamage(piece.get());
+                Optional<Damage> damage = check.findDamage(piece.get());
                 if (damage.isPresent()) {
                     return damage;
                 }
             }
             return Optional.empty();
         } catch (CorruptArchiveException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(e.damage());
         }
     }
 
-    /** Reads every stored byte of a piece, and returns the reason if it is damaged. Needs no key. */
-    public Optional<String> findDamage(Piece piece, TransferControl transferControl)
+    /** Reads every stored byte of a piece, and returns its damage. Needs no key. */
+    public Optional<Damage> findDamage(Piece piece, TransferControl transferControl)
             throws IOException, InterruptedException {
         return compare(piece, read(piece), transferControl);
     }
 
-    /** Reads the list of a shard and every stored byte of the wanted pieces, and returns the reason of the first damage. Needs no key. */
-    public Optional<String> findDamage(ManifestShard shard, Predicate<Piece> wanted, TransferControl transferControl)
+    /** Reads the list of a shard and every stored byte of the wanted pieces, and returns the first damage. Needs no key. */
+    public Optional<Damage> findDamage(ManifestShard shard, Predicate<Piece> wanted, TransferControl transferControl)
             throws IOException, InterruptedException {
         try (PieceQueue queue = new PieceQueue(this, list(shard), wanted, store.readAhead())) {
             for (Optional<PieceQueue.Opened> next = queue.next(); next.isPresent(); next = queue.next()) {
-                Optional<String> damage = compare(next.get().piece(), next.get().stored(), transferControl);
+                Optional<Damage> damage = compare(next.get().piece(), next.get().stored(), transferControl);
                 if (damage.isPresent()) {
                     return damage;
                 }
             }
             return Optional.empty();
         } catch (CorruptArchiveException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(e.damage());
         }
     }
 
-    private static Optional<String> compare(Piece piece, Optional<InputStream> stored, TransferControl transferControl)
+    private static Optional<Damage> compare(Piece piece, Optional<InputStream> stored, TransferControl transferControl)
             throws IOException, InterruptedException {
         if (stored.isEmpty()) {
-            return Optional.of(piece.missing());
+            return Optional.of(Damage.missing(piece.name()));
         }
         BackupFile file = new BackupFile(piece.name().file(), piece.bytes(), piece.sha256(), Recipients.NONE);
-        return file.matches(stored.get(), transferControl) ? Optional.empty() : Optional.of(piece.differs());
+        return file.matches(stored.get(), transferControl)
+                ? Optional.empty()
+                : Optional.of(Damage.differs(piece.name()));
     }
 
     /**

@@ -3,11 +3,11 @@ package dev.outrigger.backup.internal.repository.pieces;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.archive.tar.Digests;
 import dev.outrigger.backup.internal.format.archive.tar.TarSink;
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
@@ -127,10 +127,10 @@ public final class PieceWriter implements Closeable {
         try (PieceList pieces = store.list(earlier)) {
             base.load(pieces, earlier.describe(), control);
         } catch (CorruptArchiveException e) {
-            check.addDamage(String.valueOf(e.getMessage()));
+            check.addDamage(e.damage());
             control.log(Sentences.join(
                     "Shard " + earlier.describe() + " is sent in full, since its last backup is damaged",
-                    BackupFile.sentence(String.valueOf(e.getMessage()))));
+                    e.damage().sentence()));
         } catch (StoreException e) {
             if (!e.isPermanent() && !(e instanceof FailedReadException failed && failed.persists())) {
                 throw e;
@@ -220,7 +220,7 @@ public final class PieceWriter implements Closeable {
     }
 
     /** Returns the first damage that was found in the base, after the tar has ended. This run does not rest on it. */
-    public Optional<String> damageOfBase() {
+    public Optional<Damage> damageOfBase() {
         return check.damage();
     }
 

@@ -1,6 +1,8 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.format.Damage;
+import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
@@ -20,20 +22,20 @@ public final class StoredFile {
 
     private final ObjectStore store;
     private final ObjectName name;
-    private final String label;
+    private final Optional<PieceName> piece;
 
-    private StoredFile(ObjectStore store, ObjectName name, String label) {
+    private StoredFile(ObjectStore store, ObjectName name, Optional<PieceName> piece) {
         this.store = store;
         this.name = name;
-        this.label = label;
+        this.piece = piece;
     }
 
     public static StoredFile of(ObjectStore location, ObjectName name) {
-        return new StoredFile(location, name, "file: " + name);
+        return new StoredFile(location, name, Optional.empty());
     }
 
     static StoredFile of(ObjectStore pieces, Piece piece) {
-        return new StoredFile(pieces, piece.name().file(), piece.label());
+        return new StoredFile(pieces, piece.name().file(), Optional.of(piece.name()));
     }
 
     /** A request to the store. */
@@ -94,7 +96,7 @@ public final class StoredFile {
     private IOException named(IOException e, Read<?> again) {
         IOException converted = StoreException.of(e);
         return converted instanceof StoreException failure && failure.mayConcernOneObject()
-                ? new FailedReadException(name, label, failure, again)
+                ? new FailedReadException(name, Damage.unread(name, piece, failure.reason()), failure, again)
                 : converted;
     }
 

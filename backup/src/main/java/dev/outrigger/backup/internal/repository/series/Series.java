@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.series;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -49,7 +50,7 @@ public final class Series {
     }
 
     /** A shard that cannot be restored, and why. */
-    public record Damage(ManifestShard shard, String reason) {}
+    public record DamagedShard(ManifestShard shard, Damage damage) {}
 
     Set<SeriesFile.Member> members() throws IOException {
         return pieces.members(List.of(id));
@@ -137,23 +138,26 @@ public final class Series {
      * Finds a shard whose list is damaged, or names a piece that is missing or has another length. Reads the lists and one listing, since a
      * request for each piece would take minutes. Of more than half a million pieces, only a part is checked.
      */
-    public Optional<Damage> findMissing(List<ManifestShard> shards) throws IOException {
+    public Optional<DamagedShard> findMissing(List<ManifestShard> shards) throws IOException {
         PieceStore.Check check = checkByListing();
         return repository.requests().atMost(PieceList.MAX_OPEN).map(shards, shard -> findDamage(shard, check)).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private Optional<Damage> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
+    private Optional<DamagedShard> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
         try {
-            return pieces.findDamage(shard, check).map(reason -> new Damage(shard, reason));
+            return pieces.findDamage(shard, check).map(damage -> new DamagedShard(shard, damage));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Interrupts.toIoException(e);
         }
     }
 
-    /** Lists the pieces, and returns a check for those that are missing or have another length. */
+    /**
+     * Lists the pieces, and returns a check for those that are missing or have another length. Unlike the exact {@code PieceListing} of a
+     * writer, it needs no disk and ignores versions, which change when a location is copied. It may overlook damage.
+     */
     public PieceStore.Check checkByListing() throws IOException {
         ApproximateSet listed = new ApproximateSet(id.hashCode());
         pieces.forEach(List.of(id), (name, bytes) -> listed.add(name + " " + bytes));

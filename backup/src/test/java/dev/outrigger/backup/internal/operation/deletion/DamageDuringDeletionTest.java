@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
@@ -39,7 +40,7 @@ class DamageDuringDeletionTest {
     private void findDamage(String id, String table) throws IOException {
         ObjectName file = new ObjectName("shard-0-" + table + "-" + id + ".tar.zst");
         new BackupVerifier(location.context(), location.repository(location.store), new RecordingControl())
-                .recordDamage(new BackupId(id), file, "corrupt");
+                .recordDamage(new BackupId(id), file, Damage.of(Damage.Kind.CORRUPT, "corrupt"));
     }
 
     /** Returns a store at which the table {@code users} of the newest backup is found damaged before the first marker. */

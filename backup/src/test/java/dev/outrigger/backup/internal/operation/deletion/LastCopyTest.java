@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
@@ -135,7 +136,7 @@ class LastCopyTest {
         // A restore adds what it has found.
         ObjectName users = new ObjectName("shard-0-users-b2.tar.zst");
         new BackupVerifier(location.context(), location.repository(location.store), new RecordingControl())
-                .recordDamage(new BackupId("b2"), users, "corrupt");
+                .recordDamage(new BackupId("b2"), users, Damage.of(Damage.Kind.CORRUPT, "corrupt"));
         assertRefused("b1", "it has the last good copy of table users");
     }
 
@@ -156,7 +157,7 @@ class LastCopyTest {
                                         0,
                                         2,
                                         0,
-                                        List.of(DamagedFile.missing(other)))),
+                                        List.of(new DamagedFile(other, Damage.missing(other))))),
                         Outcome.DAMAGED,
                         new Random(1));
         assertRefused("b1", "it has the last good copy of table users");

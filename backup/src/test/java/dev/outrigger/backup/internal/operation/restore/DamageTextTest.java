@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.operation.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
@@ -18,21 +19,22 @@ class DamageTextTest {
 
     @Test
     void damageNamesTheFileAndTheBackupButNoDetailOfTheFormat() {
-        assertThat(DamageText.of(BACKUP, FILE, "the archive has a malformed PAX header"))
+        assertThat(DamageText.of(
+                        BACKUP, FILE, Damage.of(Damage.Kind.CORRUPT, "the archive has a malformed PAX header")))
                 .isEqualTo("The file a.tar.zst of backup b1 is damaged. " + DamageText.REMEDY);
     }
 
     @Test
     void aMissingFileIsToldFromAnArchiveThatLacksAnEntry() {
-        assertThat(DamageText.of(BACKUP, FILE, BackupFile.missing(FILE.name()))).contains("b1 is missing.");
-        assertThat(DamageText.of(BACKUP, FILE, "the archive lacks the file 'x'"))
+        assertThat(DamageText.of(BACKUP, FILE, Damage.missing(FILE.name()))).contains("b1 is missing.");
+        assertThat(DamageText.of(BACKUP, FILE, Damage.of(Damage.Kind.CORRUPT, "the archive lacks the file 'x'")))
                 .contains("b1 is damaged.");
     }
 
     @Test
     void anArchiveOfALaterVersionIsNotCalledDamaged() {
-        String reason = "it has the format_version 3, " + CorruptArchiveException.LATER_VERSION;
+        Damage damage = CorruptArchiveException.newerFormat("header.json", 3).damage();
 
-        assertThat(DamageText.of(BACKUP, FILE, reason)).contains("newer format").doesNotContain("damaged");
+        assertThat(DamageText.of(BACKUP, FILE, damage)).contains("newer format").doesNotContain("damaged");
     }
 }

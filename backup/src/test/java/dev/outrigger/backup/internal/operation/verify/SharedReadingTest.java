@@ -11,6 +11,7 @@ import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.base.encryption.Encryption;
 import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.VerificationName;
@@ -422,7 +423,10 @@ class SharedReadingTest {
     /** As a node does that cannot write the mark. */
     private void storeDamage(String id) throws Exception {
         VerificationResult result = VerificationResult.of(
-                new BackupId(id), manifest(id).token(), 2, List.of(DamagedFile.missing(new ObjectName(list(id)))));
+                new BackupId(id),
+                manifest(id).token(),
+                2,
+                List.of(new DamagedFile(new ObjectName(list(id)), Damage.missing(new ObjectName(list(id))))));
         repository()
                 .verifications()
                 .add(new VerificationRecord(TestLocation.START, "node-2", result), Outcome.DAMAGED, Seeds.newRandom());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -64,7 +65,7 @@ class PieceListTest {
         assertThat(findDamage(shard(line, 10))).isEmpty();
 
         assertThat(findDamage(shard(line.replace(good, bad), 10)))
-                .hasValueSatisfying(reason -> assertThat(reason).startsWith("file: " + LIST));
+                .hasValueSatisfying(damage -> assertThat(damage.reason()).startsWith("file: " + LIST));
     }
 
     @Test
@@ -102,8 +103,9 @@ class PieceListTest {
         ManifestShard shard = shard(text, 20_000);
         store.replace(LIST, text.replaceFirst("v1\n$", "v2\n").getBytes(US_ASCII));
 
-        assertThat(new PieceStore(store, ManifestSigner.NONE).findDamage(shard, piece -> Optional.of("blamed")))
-                .contains(BackupFile.differs(LIST));
+        assertThat(new PieceStore(store, ManifestSigner.NONE)
+                        .findDamage(shard, piece -> Optional.of(Damage.missing(piece.name()))))
+                .contains(Damage.differs(LIST));
     }
 
     @Test
@@ -129,7 +131,7 @@ class PieceListTest {
                 Optional.of(new ShardPieces(SERIES, List.of(RUN), pieceBytes, 0)));
     }
 
-    private Optional<String> findDamage(ManifestShard shard) throws Exception {
+    private Optional<Damage> findDamage(ManifestShard shard) throws Exception {
         return new PieceStore(store, ManifestSigner.NONE).findDamage(shard, piece -> Optional.empty());
     }
 }

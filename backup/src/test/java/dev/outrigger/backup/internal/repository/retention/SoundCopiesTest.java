@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -163,7 +164,10 @@ class SoundCopiesTest {
     void allOlderCopiesStayIfTheEarlierBackupIsDamaged() throws Exception {
         find("b3", "b4");
         new BackupVerifier(location.context(), repository, control)
-                .recordDamage(new BackupId("b3"), new ObjectName("shard-0-users-b3.tar.zst"), "corrupt");
+                .recordDamage(
+                        new BackupId("b3"),
+                        new ObjectName("shard-0-users-b3.tar.zst"),
+                        Damage.of(Damage.Kind.CORRUPT, "corrupt"));
         assertThat(afterRetention()).containsExactly("b4", "b3", "b2", "b1");
     }
 

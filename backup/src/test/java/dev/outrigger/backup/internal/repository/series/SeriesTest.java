@@ -402,7 +402,7 @@ class SeriesTest {
 
         if (foundByRestore) {
             DamagedFile first = location.verify("b1").findings().get(1);
-            verifier().recordDamage(new BackupId("b1"), first.file(), first.reason());
+            verifier().recordDamage(new BackupId("b1"), first.file(), first.damage());
         } else {
             verifier().verify(new BackupId("b1"));
         }
