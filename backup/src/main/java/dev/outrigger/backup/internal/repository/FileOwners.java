@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,13 +24,12 @@ public final class FileOwners {
 
     private static final int MAX_STATES = 10_000;
 
-    private final StoredLocks locks;
     private final StoredManifests manifests;
     private final ApproximateSet ids;
     private final ApproximateSet backups;
     private final ApproximateSet files;
 
-    /** What an exact look has found. */
+    /** The states of the backups for which the store was asked. */
     private final Map<BackupId, State> states = new HashMap<>();
 
     /** What a dry run takes for aborted. */
@@ -58,7 +56,6 @@ public final class FileOwners {
 
     /** @param seed decides which files are looked at if there are more than fit into memory */
     public FileOwners(BackupRepository repository, long seed) {
-        this.locks = repository.locks();
         this.manifests = repository.manifests();
         this.ids = new ApproximateSet(seed);
         this.backups = new ApproximateSet(seed);
@@ -151,12 +148,10 @@ public final class FileOwners {
 
     /** Adds the files of the backup, if it is decided. */
     private State look(BackupId id) throws IOException {
-        // A writer removes its lock after the commit, so the order matters.
-        boolean isLocked = locks.isLocked(id);
         try {
-            Optional<Manifest> decided = manifests.readOrMalformed(id);
-            decided.ifPresent(this::add);
-            return decided.isPresent() ? State.DECIDED : isLocked ? State.UNDECIDED : State.ABSENT;
+            StoredManifests.WithLock found = manifests.readWithLock(id);
+            found.manifest().ifPresent(this::add);
+            return found.manifest().isPresent() ? State.DECIDED : found.isAbsent() ? State.ABSENT : State.UNDECIDED;
         } catch (BadManifestException e) {
             return State.UNDECIDED;
         }

@@ -39,6 +39,7 @@ public final class StoredLocks {
         return store.replace(new BackupNames(id).lock(), codec.encode(lock));
     }
 
+    /** Looks only for the lock file. To learn that a backup has neither a lock nor a manifest, ask {@link StoredManifests}. */
     public boolean isLocked(BackupId id) throws IOException {
         return store.stat(new BackupNames(id).lock()).isPresent();
     }

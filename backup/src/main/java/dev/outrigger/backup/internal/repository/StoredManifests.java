@@ -18,19 +18,27 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The manifests at one location. Safe for use by many threads. */
+/**
+ * The manifests at one location. Safe for use by many threads.
+ *
+ * <p>This class also answers the questions that involve the lock file of a backup, and <b>reads the lock before the manifest</b>. A writer
+ * removes its lock only after it has committed. A reader that asked in the other order could miss both files, and remove what the backup
+ * needs.
+ */
 public final class StoredManifests {
 
     private final ObjectStore store;
     private final ManifestCodec codec;
+    private final StoredLocks locks;
 
     /** Creates a reader that verifies signatures with a signer. */
     public StoredManifests(ObjectStore store, ManifestSigner signer) {
         this.store = store;
         this.codec = signer.codec();
+        this.locks = new StoredLocks(store, signer);
     }
 
-    /** What has the name of a backup's manifest. */
+    /** What is stored under the name of a backup's manifest. */
     public enum State {
         /** Nothing: the backup was never decided. */
         ABSENT,
@@ -45,6 +53,15 @@ public final class StoredManifests {
 
         public boolean mayExist() {
             return this == EXISTS || this == UNREADABLE;
+        }
+    }
+
+    /** Whether a backup had a lock file, and the manifest or tombstone that it had afterwards. */
+    public record WithLock(boolean wasLocked, Optional<Manifest> manifest) {
+
+        /** Tells whether the backup had not begun, or somebody has removed its files by hand. */
+        public boolean isAbsent() {
+            return !wasLocked && manifest.isEmpty();
         }
     }
 
@@ -155,17 +172,31 @@ public final class StoredManifests {
         return requireBackup(latest(clientId));
     }
 
+    /** Looks for the lock file, and then does what {@link #readOrMalformed} does. A crash can leave a lock beside a manifest. */
+    public WithLock readWithLock(BackupId id) throws IOException, BadManifestException {
+        boolean isLocked = locks.isLocked(id);
+        return new WithLock(isLocked, readOrMalformed(id));
+    }
+
+    /** Tells whether a backup has a lock file, a manifest or a tombstone. */
+    public boolean hasBegun(BackupId id) throws IOException {
+        return locks.isLocked(id) || state(id) != State.ABSENT;
+    }
+
+    /** Tells whether a backup is being written or may exist. A known tombstone is final, so it is not read again. */
+    public boolean isLockedOrMayExist(BackupId id, boolean isKnownTombstone) throws IOException {
+        return locks.isLocked(id) || (!isKnownTombstone && state(id).mayExist());
+    }
+
     /**
      * Returns whether a file can belong to another backup that exists, is being written, or was deleted or aborted: {@code shard-0-a-b-c.tar.zst}
      * of backup {@code c} to {@code b-c}.
      */
     public boolean mayBelongToOther(ObjectName file, BackupId id) throws IOException {
         for (BackupId other : DataFileName.of(file).orElseThrow().possibleIds()) {
-            BackupNames names = new BackupNames(other);
-            // A backup that is committed now loses its lock after it gets its manifest, so the order matters.
+            ObjectName manifest = new BackupNames(other).manifest();
             if (!other.equals(id)
-                    && (store.stat(names.lock()).isPresent()
-                            || store.stat(names.manifest()).isPresent())) {
+                    && (locks.isLocked(other) || store.stat(manifest).isPresent())) {
                 return true;
             }
         }

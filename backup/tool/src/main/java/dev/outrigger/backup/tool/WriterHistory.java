@@ -92,21 +92,24 @@ final class WriterHistory {
     }
 
     private Optional<PastBackup> readIndexed(BackupId id, long sequence) throws IOException {
-        // A writer removes its lock after the commit, so the order matters.
-        boolean isLocked = !listing.hasManifest(id) && repository.locks().isLocked(id);
-        Optional<Manifest> manifest;
+        StoredManifests manifests = repository.manifests();
+        StoredManifests.WithLock stored;
         try {
-            manifest = repository.manifests().readOrMalformed(id);
+            // A backup whose manifest was listed has ended, so its lock is not worth a request.
+            stored = listing.hasManifest(id)
+                    ? new StoredManifests.WithLock(false, manifests.readOrMalformed(id))
+                    : manifests.readWithLock(id);
         } catch (BadManifestException e) {
             return Optional.of(
                     new PastBackup(id, sequence, true, uncheckedBackup(id).map(this::content), Optional.of(e)));
         }
-        if (manifest.isEmpty() && !isLocked) {
+        if (stored.isAbsent()) {
             // The lock comes before the index entry, and goes only when there is a manifest or a tombstone.
             BadManifestException missing = new BadManifestException("The manifest " + new BackupNames(id).manifest()
                     + " of backup " + id.clientId() + " is missing. " + BadManifestException.Kind.MALFORMED.remedy());
             return Optional.of(new PastBackup(id, sequence, true, Optional.empty(), Optional.of(missing)));
         }
+        Optional<Manifest> manifest = stored.manifest();
         if (manifest.filter(found -> found.status().isBackup()).isEmpty()) {
             gaps.put(
                     sequence,

@@ -468,21 +468,14 @@ public final class WriterBackups {
         holds.orElseThrow().removeExpired(known());
     }
 
-    /** Removes the index entries of backups that did not exist when they were read, unless they are being written. */
+    /** Removes the index entries of backups that did not exist when they were read, unless they are being written or exist by now. */
     public void removeUnusedEntries() throws IOException {
         manifests.map(unused, Listed::manifest, each -> {
-            if (!isWritten(each.manifest())) {
+            boolean isKnownTombstone = manifests.isKnownTombstone(each.manifest());
+            if (!repository.manifests().isLockedOrMayExist(each.entry().id(), isKnownTombstone)) {
                 index.remove(each.entry());
             }
             return each;
         });
-    }
-
-    /** Tells whether a backup is being written, or was committed since it was read. */
-    private boolean isWritten(ListedManifests.Entry backup) throws IOException {
-        // A writer removes its lock after the commit, so the order matters.
-        return repository.locks().isLocked(backup.id())
-                || (!manifests.isKnownTombstone(backup)
-                        && repository.manifests().state(backup.id()).mayExist());
     }
 }

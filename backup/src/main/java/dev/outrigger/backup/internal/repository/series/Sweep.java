@@ -58,7 +58,7 @@ public final class Sweep {
     private final Map<SeriesId, Long> keptBytes = new HashMap<>();
     private final Map<PieceName, Long> unneeded = new LinkedHashMap<>();
 
-    /** Whether the writers that no listing has had lack a member file. */
+    /** For each backup that has pieces but was not listed as a member, whether it still lacks a membership file. */
     private final Map<SeriesFile.Member, Boolean> unlisted = new HashMap<>();
 
     private long files;
@@ -212,9 +212,7 @@ public final class Sweep {
     }
 
     private void reportUndecided(SeriesFile.Member member) throws IOException {
-        // A writer removes its lock after the commit, so the order matters.
-        if (repository.locks().isLocked(member.id())
-                || repository.manifests().state(member.id()) != StoredManifests.State.ABSENT) {
+        if (repository.manifests().hasBegun(member.id())) {
             logStop(member, "is unfinished");
             return;
         }
@@ -235,7 +233,7 @@ public final class Sweep {
                 + member.id().clientId() + " " + reason);
     }
 
-    /** Tells whether the writer of a piece has no member file. One that has begun since the listing has. */
+    /** Tells whether the writer of a piece has no member file. Asks the store, because the writer may have begun since the listing. */
     private boolean isOrphan(PieceStore pieces, SeriesFile.Member writer, Set<SeriesFile.Member> listed)
             throws IOException {
         if (listed.contains(writer)) {
@@ -287,7 +285,7 @@ public final class Sweep {
         return files;
     }
 
-    /** Returns their total length. */
+    /** Returns the total length of the removed pieces. */
     public long bytes() {
         return bytes;
     }
