@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.Map;
@@ -41,24 +42,19 @@ public final class DamageReporter implements DamageListener {
     public void damaged(Location location, BackupId backup, BackupFile file, Damage damage) {
         StoreWatch.current().call(() -> {
             synchronized (locks.computeIfAbsent(location, any -> new Object())) {
-                store(location, backup, file, damage);
+                store(location, backup, file.name(), damage);
                 return true;
             }
         });
     }
 
-    private void store(Location location, BackupId backup, BackupFile file, Damage damage) {
+    private void store(Location location, BackupId backup, ObjectName file, Damage damage) {
         try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
-                    .recordDamage(backup, file.name(), damage)
+                    .recordDamage(backup, file, damage)
                     .forEach(metrics.at(location)::recordDamage);
         } catch (IOException | RejectedRequestException | RuntimeException e) {
-            LOG.warn(
-                    "Backup {}: file {} is damaged, which could not be stored: {}",
-                    backup,
-                    file.name(),
-                    damage.reason(),
-                    e);
+            LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file, damage.reason(), e);
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.restore.BackupTable;
@@ -14,6 +13,7 @@ import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedRehearsal;
 import dev.outrigger.backup.internal.repository.Prefetch;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
@@ -144,20 +144,20 @@ public final class RehearsalTask extends MaintenanceTask {
 
     private TaskResult proveOrRepair(Manifest backup, BackupRepository repository)
             throws IOException, RejectedRequestException {
-        List<VerificationName> earlier = repository.verifications().of(backup.id());
+        VerificationHistory earlier = repository.verifications().of(backup.id());
         try {
             return prove(backup, repository, earlier);
         } catch (RejectedRequestException e) {
             // In a cluster, another member may have stored the damage.
-            if (!VerificationName.anyDamaged(earlier)
-                    && VerificationName.anyDamaged(repository.verifications().of(backup.id()))) {
+            if (!earlier.isDamaged()
+                    && repository.verifications().of(backup.id()).isDamaged()) {
                 JobServices.followUp(request.location(), repair);
             }
             throw e;
         }
     }
 
-    private TaskResult prove(Manifest backup, BackupRepository repository, List<VerificationName> earlier)
+    private TaskResult prove(Manifest backup, BackupRepository repository, VerificationHistory earlier)
             throws IOException, RejectedRequestException {
         RestoreId restore = new RestoreId(control.task().id().value());
         long begin = services.nanoTime().getAsLong();

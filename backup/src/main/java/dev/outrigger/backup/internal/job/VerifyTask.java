@@ -50,7 +50,7 @@ public final class VerifyTask extends MaintenanceTask {
     private TaskResult verify(BackupId backup, BackupRepository repository)
             throws IOException, RejectedRequestException {
         BackupVerifier verifier = new BackupVerifier(context, repository, control);
-        verifier.announceTotal(List.of(backup));
+        verifier.announceTotal(backup);
         BackupVerifier.Verified verified = verifier.verify(backup);
         record(verified);
         if (verified.result().decrypted() && !services.hasRate()) { // Otherwise a restore has another speed.

@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.pieces.PieceList;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.ObjectStatus;
@@ -79,13 +78,9 @@ public final class ArchivedPieces {
             }
             return Optional.empty();
         };
-        ParallelRequests.of(store).atMost(PieceList.MAX_OPEN).forEach(shards, (ManifestShard shard) -> {
-            try {
-                pieces.findDamage(shard, collector);
-            } catch (InterruptedException e) {
-                throw Interrupts.toIoException(e);
-            }
-        });
+        ParallelRequests.of(store)
+                .atMost(PieceList.MAX_OPEN)
+                .forEach(shards, (ManifestShard shard) -> pieces.findDamage(shard, collector));
     }
 
     /** Reservoir sampling: each piece has the same chance, and each dry run asks for other ones. */

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Finds length and version of many files with few requests. */
+/**
+ * Finds length and version of many files with few requests. It jumps ahead in listings and may miss a file, so its callers ask again for
+ * those. {@link PrefixListing} finds files whose names are unknown, and must miss none.
+ */
 final class ListedObjects {
 
     private static final int PAGE = 1_000;

@@ -131,6 +131,15 @@ public final class StoredManifests {
         return read(id).filter(manifest -> manifest.status().isBackup());
     }
 
+    /** Returns the manifest of a backup; empty also if it is unreadable, so an empty result is no reason to remove anything. */
+    public Optional<Manifest> readableBackup(BackupId id) throws IOException {
+        try {
+            return readOrMalformed(id).filter(manifest -> manifest.status().isBackup());
+        } catch (BadManifestException e) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * Returns the manifest of a backup that a request needs.
      *

@@ -32,35 +32,35 @@ public final class VerificationRecords {
         this.store = store;
     }
 
-    /** Returns the names of all results of a backup. */
-    public List<VerificationName> of(BackupId id) throws IOException {
-        return of(Set.of(id)).getOrDefault(id, List.of());
+    /** Lists the results of a backup. */
+    public VerificationHistory of(BackupId id) throws IOException {
+        return of(Set.of(id)).getOrDefault(id, VerificationHistory.NONE);
     }
 
-    /** Returns the names of all results of some backups. */
-    public Map<BackupId, List<VerificationName>> of(Set<BackupId> ids) throws IOException {
-        return new Records(store)
-                .list(VerificationName.class, ids).stream().collect(Collectors.groupingBy(VerificationName::id));
+    /** Lists the results of some backups. A backup without results has no entry. */
+    public Map<BackupId, VerificationHistory> of(Set<BackupId> ids) throws IOException {
+        List<VerificationName> names = new Records(store).list(VerificationName.class, ids);
+        return names.stream()
+                .collect(Collectors.groupingBy(
+                        VerificationName::id,
+                        Collectors.collectingAndThen(Collectors.toList(), VerificationHistory::new)));
     }
 
     /** Returns the valid result of a backup; empty if it was never verified. */
     public Optional<VerificationRecord> last(BackupId id) throws IOException {
-        Optional<VerificationName> valid = of(id).stream()
-                .filter(name -> name.outcome() != Outcome.UNREADABLE)
-                .max(VerificationName.VALIDITY);
+        Optional<VerificationName> valid = of(id).valid();
         return valid.isPresent() ? read(valid.get()) : Optional.empty();
     }
 
     /**
      * Returns those tables of a backup of which verifications or restores have found a file damaged.
      *
-     * @param results all results of the backup
      * @return empty if that is not completely known, also if a file is in doubt
      */
-    public Optional<Set<TableName>> damagedTables(List<TableName> tables, List<VerificationName> results)
+    public Optional<Set<TableName>> damagedTables(List<TableName> tables, VerificationHistory history)
             throws IOException {
         Set<TableName> damaged = new HashSet<>();
-        for (VerificationName name : results) {
+        for (VerificationName name : history.results()) {
             if (name.outcome() == Outcome.DAMAGED) {
                 Optional<VerificationResult> result = read(name).map(VerificationRecord::result);
                 if (result.filter(known -> known.isComplete() && !known.hasDoubt())
@@ -98,7 +98,7 @@ public final class VerificationRecords {
     /** Tells whether the stored results of a backup have some findings. They may have more, and another result would hide them. */
     public boolean cover(BackupId id, List<DamagedFile> findings) throws IOException {
         List<DamagedFile> unknown = new ArrayList<>(findings);
-        for (VerificationName name : of(id)) {
+        for (VerificationName name : of(id).results()) {
             if (name.outcome() == Outcome.DAMAGED) {
                 read(name).ifPresent(stored -> unknown.removeIf(stored.result()::covers));
             }

@@ -12,8 +12,7 @@ import java.util.Optional;
 /**
  * The result of a verification.
  *
- * @param id of the backup
- * @param token of its writer; empty if the manifest is corrupt
+ * @param token the token in the manifest; empty if the manifest is corrupt
  * @param decrypted false if only lengths and hashes were checked: the node lacked the key, or has read a newer backup of the series in full
  * @param fine the number of undamaged files
  * @param missing the number of missing files
@@ -79,7 +78,6 @@ public record VerificationResult(
     /**
      * Reads what {@link #write} has written.
      *
-     * @param id of the backup
      * @throws IllegalArgumentException if a value is malformed
      * @throws dev.outrigger.json.JsonFormatException if a field is missing or has another type
      */

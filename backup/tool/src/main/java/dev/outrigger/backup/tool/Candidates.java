@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -31,10 +32,10 @@ final class Candidates {
     private final List<Candidate> found = new ArrayList<>();
     private final Map<SeriesId, Boolean> damagedSeries = new HashMap<>();
 
-    /** @param doubt what speaks against it */
+    /** A backup that is offered, with the reason against it if there is one. */
     private record Candidate(PastBackup backup, Optional<String> doubt) {
 
-        PastBackup.Content content() {
+        BackupContents content() {
             return backup.content().orElseThrow();
         }
 
@@ -110,20 +111,19 @@ final class Candidates {
         if (objection.isPresent()) {
             return objection.map(Objections.Objection::label);
         }
-        PastBackup.Content content = backup.content().orElseThrow();
+        BackupContents content = backup.content().orElseThrow();
         if (!at.canRead(content.recipients())) {
             return Optional.of("needs another private key");
         }
-        return content.series().isPresent()
-                        && !history.listing().hasPassed(backup.id())
-                        && isDamaged(content.series().get())
+        Optional<SeriesId> unverified = history.listing().checks(backup.id()).unverifiedSeries(content);
+        return unverified.isPresent() && isDamaged(unverified.get())
                 ? Optional.of("not verified, in a damaged series")
                 : Optional.empty();
     }
 
     private Optional<String> findDamage(PastBackup backup, boolean verifies) throws IOException {
         boolean mayShare = backup.content()
-                .flatMap(PastBackup.Content::series)
+                .flatMap(BackupContents::series)
                 .filter(at.damage()::isIn)
                 .isPresent();
         if (!mayShare && !verifies) {

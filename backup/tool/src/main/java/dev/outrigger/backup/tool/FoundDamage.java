@@ -3,14 +3,12 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,18 +30,11 @@ final class FoundDamage {
     boolean affects(BackupRepository repository, Manifest backup) throws IOException {
         PieceStore.Check check =
                 piece -> Optional.of(piece.name()).filter(pieces::contains).map(Damage::differs);
-        try {
-            for (ManifestTable table : backup.completedTables()) {
-                for (ManifestShard shard : table.shards()) {
-                    if (repository.pieces().findDamage(shard, check).isPresent()) {
-                        return true;
-                    }
-                }
+        for (ManifestShard shard : backup.shards().toList()) {
+            if (repository.pieces().findDamage(shard, check).isPresent()) {
+                return true;
             }
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
         }
+        return false;
     }
 }

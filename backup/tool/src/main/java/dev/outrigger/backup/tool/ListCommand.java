@@ -186,7 +186,7 @@ final class ListCommand extends LocationCommand {
                 Wording.writer(backup).orElse(Wording.NONE),
                 backup.product().map(Product::name).orElse(Wording.NONE),
                 row.error().isPresent() ? Wording.NONE : Wording.names(backup.tables(), MAX_TABLES),
-                backup.sizeBytes().isPresent() ? Wording.size(backup.sizeBytes().getAsLong()) : Wording.NONE,
+                backup.sizeBytes().map(Wording::size).orElse(Wording.NONE),
                 backup.increment()
                         .map(known -> Wording.size(known.addedBytes()))
                         .orElse(Wording.NONE),

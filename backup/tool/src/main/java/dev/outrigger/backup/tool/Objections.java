@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -45,12 +46,12 @@ final class Objections {
         if (backup.refusal().isPresent()) {
             return Optional.of(unusable(backup, backup.refusal().get()));
         }
-        PastBackup.Content content = backup.content().orElseThrow();
+        BackupContents content = backup.content().orElseThrow();
         // The doubt that it is empty comes first. An operator who reads only "partial" might settle for it.
         return interim(backup)
                 .or(() -> ofTwoNodes(backup))
                 .or(() -> damaged(backup))
-                .or(() -> partial(backup, content))
+                .or(() -> partial(backup))
                 .or(() -> outOfOrder(backup, content))
                 .or(() -> lackingTables(backup, content));
     }
@@ -102,23 +103,23 @@ final class Objections {
     }
 
     private Optional<Objection> damaged(PastBackup backup) {
-        return history.listing().isDamaged(backup.id())
+        return history.listing().checks(backup.id()).isDamaged()
                 ? Optional.of(new Objection(
                         ExitCode.DAMAGED, "damaged", subject(backup) + " is damaged, as a node has found"))
                 : Optional.empty();
     }
 
-    private static Optional<Objection> partial(PastBackup backup, PastBackup.Content content) {
-        return content.failed().isEmpty()
+    private static Optional<Objection> partial(PastBackup backup) {
+        return backup.failed().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Objection(
                         ExitCode.NEEDS_ID,
                         "partial",
-                        subject(backup) + " is partial: it lacks " + tables(content.failed())));
+                        subject(backup) + " is partial: it lacks " + tables(backup.failed())));
     }
 
     /** A node counts from 1 again if the index is lost. Only then do the times matter. */
-    private Optional<Objection> outOfOrder(PastBackup backup, PastBackup.Content content) {
+    private Optional<Objection> outOfOrder(PastBackup backup, BackupContents content) {
         return before(backup).stream()
                 .filter(other -> !other.isIndexed() || !backup.isIndexed())
                 .filter(other -> other.time().filter(content.time()::isBefore).isPresent())
@@ -131,7 +132,7 @@ final class Objections {
     }
 
     /** Looks back to the last backup of all tables, or a second request for the same few tables would hide the others. */
-    private Optional<Objection> lackingTables(PastBackup backup, PastBackup.Content content) {
+    private Optional<Objection> lackingTables(PastBackup backup, BackupContents content) {
         if (content.isOfAllTables()) {
             return Optional.empty();
         }
@@ -142,9 +143,9 @@ final class Objections {
             }
             needed.add(
                     earlier.id(),
-                    earlier.content().get().tables(),
+                    earlier.requestedTables(),
                     earlier.content().get().isOfAllTables());
-            List<TableName> lacking = needed.missingIn(content.tables());
+            List<TableName> lacking = needed.missingIn(backup.requestedTables());
             if (!lacking.isEmpty()) {
                 return Optional.of(new Objection(
                         ExitCode.NEEDS_ID,

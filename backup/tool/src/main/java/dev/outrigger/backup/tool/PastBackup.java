@@ -1,33 +1,31 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
-import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Manifest;
-import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.Stamp;
-import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * A backup in the {@linkplain WriterHistory history of a writer}.
+ * A backup in the {@linkplain WriterHistory history of a writer}. Unlike a node, the tool also orders backups that the index lacks or
+ * whose manifest it refuses, so that it never takes an older one unasked.
  *
  * @param isIndexed whether the index of the writer has it
  * @param content empty if the manifest cannot be read even without a key
+ * @param failed the requested tables that the backup lacks
  * @param refusal why the manifest cannot be used
  */
 record PastBackup(
         BackupId id,
         long sequence,
         boolean isIndexed,
-        Optional<Content> content,
+        Optional<BackupContents> content,
+        List<TableName> failed,
         Optional<BadManifestException> refusal) {
 
     /** The sequence number of a backup that nothing places, so that it may be the newest. */
@@ -37,49 +35,20 @@ record PastBackup(
             .thenComparing(PastBackup::id)
             .reversed();
 
-    /**
-     * What the choice of a backup needs of its manifest.
-     *
-     * @param tables all that were requested
-     * @param failed those of them that the backup lacks
-     * @param isOfAllTables whether all tables of the node are known to have been requested
-     */
-    record Content(
-            Instant time,
-            long sizeBytes,
-            List<TableName> tables,
-            List<TableName> failed,
-            boolean isOfAllTables,
-            Optional<Stamp> stamp,
-            Recipients recipients,
-            Optional<SeriesId> series) {
-
-        /** @param shared returns an equal list */
-        static Content of(Manifest manifest, UnaryOperator<List<TableName>> shared) {
-            return new Content(
-                    manifest.timestamp(),
-                    manifest.sizeBytes(),
-                    shared.apply(
-                            manifest.tables().stream().map(ManifestTable::name).toList()),
-                    shared.apply(failedTables(manifest)),
-                    manifest.origin()
-                            .filter(origin -> origin.isOfAllTables(manifest.id()))
-                            .isPresent(),
-                    manifest.origin().flatMap(BackupOrigin::stamp),
-                    manifest.recipients(),
-                    manifest.series());
-        }
+    static PastBackup unreadable(BackupId id, long sequence, boolean isIndexed, BadManifestException refusal) {
+        return new PastBackup(id, sequence, isIndexed, Optional.empty(), List.of(), Optional.of(refusal));
     }
 
-    static List<TableName> failedTables(Manifest manifest) {
-        return manifest.tables().stream()
-                .filter(table -> table.status() != TableStatus.COMPLETED)
-                .map(ManifestTable::name)
-                .toList();
+    /** Includes the failed tables, which are worth a warning. A node leaves them out, because it could wait for them for ever. */
+    List<TableName> requestedTables() {
+        List<TableName> completed = content.orElseThrow().tables();
+        return failed.isEmpty()
+                ? completed
+                : Stream.concat(completed.stream(), failed.stream()).sorted().toList();
     }
 
     Optional<Stamp> stamp() {
-        return content.flatMap(Content::stamp);
+        return content.flatMap(BackupContents::stamp);
     }
 
     /** Tells whether two processes have made this backup and another one, and neither knew of the other's. */
@@ -92,6 +61,6 @@ record PastBackup(
     }
 
     Optional<Instant> time() {
-        return content.map(Content::time);
+        return content.map(BackupContents::time);
     }
 }

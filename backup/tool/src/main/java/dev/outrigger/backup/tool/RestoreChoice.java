@@ -2,10 +2,9 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
-import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
-import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.settings.Settings;
@@ -86,8 +85,7 @@ final class RestoreChoice {
                 .filter(record -> record.end() <= origin.get().sequence())
                 .map(ChangeRecordName::table)
                 .collect(Collectors.toSet());
-        List<TableName> tables = backup.completedTables().stream()
-                .map(ManifestTable::name)
+        List<TableName> tables = backup.tableNames(TableStatus.COMPLETED).stream()
                 .filter(table -> changed.contains(ChangeRecordName.key(table)))
                 .toList();
         if (!tables.isEmpty()) {
@@ -134,11 +132,11 @@ final class RestoreChoice {
                             + request.writerName().orElseThrow()
                             + "'. To restore it all the same, leave out --writer.");
         }
-        List<TableName> failed = PastBackup.failedTables(backup);
+        List<TableName> failed = backup.tableNames(TableStatus.FAILED);
         if (!failed.isEmpty()) {
             output.note("Backup " + name + " is partial: it lacks " + Objections.tables(failed) + ".");
         }
-        if (VerificationName.anyDamaged(at.repository().verifications().of(backup.id()))) {
+        if (at.repository().verifications().of(backup.id()).isDamaged()) {
             output.note("A node has found damage in backup " + name + ".");
         }
         return backup;

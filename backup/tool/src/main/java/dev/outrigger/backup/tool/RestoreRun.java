@@ -1,7 +1,7 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.format.manifest.Manifest;
-import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -210,7 +210,7 @@ final class RestoreRun {
                 backup.id().value(),
                 backup.timestamp(),
                 backup.recipients().encrypt(),
-                backup.completedTables().stream().map(ManifestTable::name).toList());
+                backup.tableNames(TableStatus.COMPLETED));
     }
 
     /** A new directory has no lock to take while the store is asked, so another process may have come and gone. */

@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import java.util.List;
 import java.util.Optional;
@@ -69,12 +70,7 @@ final class Selection {
                 .or(() -> backup.tables().stream()
                         .filter(each -> each.name().encoded().equals(name))
                         .findFirst())
-                .orElseThrow(() -> notFound(
-                        "--table",
-                        name,
-                        backup.completedTables().stream()
-                                .map(ManifestTable::name)
-                                .toList()));
+                .orElseThrow(() -> notFound("--table", name, backup.tableNames(TableStatus.COMPLETED)));
         if (found.error().isPresent()) {
             throw new ToolException(ExitCode.NOT_FOUND, lacking(found) + " Use another backup for that table.");
         }

@@ -65,7 +65,8 @@ final class Wording {
                     + backup.verifiedAt().map(time -> ", found " + time(time)).orElse("");
         }
         return status + ", "
-                + backup.provenAt()
+                + backup.checks()
+                        .provenAt()
                         .map(time -> "proven " + time(time))
                         .or(() -> backup.checks().readAt().map(time -> "verified " + time(time)))
                         .or(() -> backup.verifiedAt().map(time -> "hashes checked " + time(time)))
@@ -86,6 +87,6 @@ final class Wording {
                 .strings("recipients", backup.recipients().keys())
                 .field("locked_until", backup.lockedUntil().orElse(null))
                 .field("verified_at", backup.verifiedAt().orElse(null))
-                .field("proven_by_restore_at", backup.provenAt().orElse(null));
+                .field("proven_by_restore_at", backup.checks().provenAt().orElse(null));
     }
 }

@@ -1,9 +1,11 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -100,14 +102,17 @@ final class WriterHistory {
                     ? new StoredManifests.WithLock(false, manifests.readOrMalformed(id))
                     : manifests.readWithLock(id);
         } catch (BadManifestException e) {
-            return Optional.of(
-                    new PastBackup(id, sequence, true, uncheckedBackup(id).map(this::content), Optional.of(e)));
+            // A manifest that the key refuses still tells its tables, which can only speak against a later backup.
+            return Optional.of(unchecked
+                    .readableBackup(id)
+                    .map(found -> backup(found, sequence, true, Optional.of(e)))
+                    .orElseGet(() -> PastBackup.unreadable(id, sequence, true, e)));
         }
         if (stored.isAbsent()) {
             // The lock comes before the index entry, and goes only when there is a manifest or a tombstone.
             BadManifestException missing = new BadManifestException("The manifest " + new BackupNames(id).manifest()
                     + " of backup " + id.clientId() + " is missing. " + BadManifestException.Kind.MALFORMED.remedy());
-            return Optional.of(new PastBackup(id, sequence, true, Optional.empty(), Optional.of(missing)));
+            return Optional.of(PastBackup.unreadable(id, sequence, true, missing));
         }
         Optional<Manifest> manifest = stored.manifest();
         if (manifest.filter(found -> found.status().isBackup()).isEmpty()) {
@@ -131,19 +136,9 @@ final class WriterHistory {
             } catch (BadManifestException e) {
                 // Without data it is a tombstone.
                 return listing.hasData(id)
-                        ? Optional.of(
-                                new PastBackup(id, PastBackup.UNKNOWN, false, Optional.empty(), Optional.of(refusal)))
+                        ? Optional.of(PastBackup.unreadable(id, PastBackup.UNKNOWN, false, refusal))
                         : Optional.empty();
             }
-        }
-    }
-
-    /** A manifest that the key refuses still tells its tables, which can only be a reason to refuse a later backup. */
-    private Optional<Manifest> uncheckedBackup(BackupId id) throws IOException {
-        try {
-            return unchecked.readOrMalformed(id).filter(found -> found.status().isBackup());
-        } catch (BadManifestException e) {
-            return Optional.empty();
         }
     }
 
@@ -152,11 +147,18 @@ final class WriterHistory {
                 .filter(origin ->
                         manifest.status().isBackup() && origin.writer().equals(writer))
                 .map(BackupOrigin::sequence)
-                .map(sequence ->
-                        new PastBackup(manifest.id(), sequence, isIndexed, Optional.of(content(manifest)), refusal));
+                .map(sequence -> backup(manifest, sequence, isIndexed, refusal));
     }
 
-    private PastBackup.Content content(Manifest manifest) {
-        return PastBackup.Content.of(manifest, tables -> tableLists.computeIfAbsent(tables, same -> same));
+    private PastBackup backup(
+            Manifest manifest, long sequence, boolean isIndexed, Optional<BadManifestException> refusal) {
+        BackupContents read = BackupContents.of(manifest);
+        BackupContents contents = read.withTables(shared(read.tables()));
+        List<TableName> failed = shared(manifest.tableNames(TableStatus.FAILED));
+        return new PastBackup(manifest.id(), sequence, isIndexed, Optional.of(contents), failed, refusal);
+    }
+
+    private List<TableName> shared(List<TableName> tables) {
+        return tableLists.computeIfAbsent(tables, same -> same);
     }
 }

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.format.names.RepositoryFile;
 import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.retention.Losses;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,8 +33,7 @@ final class WriterListing {
     private final Set<BackupId> withData = new HashSet<>();
     private final Map<BackupId, Long> index = new HashMap<>();
     private final Set<BackupId> ofOtherWriters = new HashSet<>();
-    private final Set<BackupId> damaged = new HashSet<>();
-    private final Set<BackupId> passed = new HashSet<>();
+    private final Map<BackupId, List<VerificationName>> results = new HashMap<>();
     private final List<HoldName> holds = new ArrayList<>();
     private final List<InterimName> interims = new ArrayList<>();
     private long largestManifestBytes = 1;
@@ -77,14 +77,8 @@ final class WriterListing {
         return withData.contains(id);
     }
 
-    /** Tells whether a node has recorded damage. */
-    boolean isDamaged(BackupId id) {
-        return damaged.contains(id);
-    }
-
-    /** Tells whether a verification has passed the backup. */
-    boolean hasPassed(BackupId id) {
-        return passed.contains(id);
+    VerificationHistory checks(BackupId id) {
+        return new VerificationHistory(results.getOrDefault(id, List.of()));
     }
 
     Losses losses() {
@@ -101,10 +95,8 @@ final class WriterListing {
             index.merge(entry.id(), entry.sequence(), Math::max);
         } else if (file instanceof IndexEntry entry) {
             ofOtherWriters.add(entry.id());
-        } else if (file instanceof VerificationName result && result.outcome().isFine()) {
-            passed.add(result.id());
-        } else if (file instanceof VerificationName result && result.outcome() == VerificationName.Outcome.DAMAGED) {
-            damaged.add(result.id());
+        } else if (file instanceof VerificationName result) {
+            results.computeIfAbsent(result.id(), any -> new ArrayList<>()).add(result);
         } else if (file instanceof HoldName hold && hold.writer().equals(writer)) {
             holds.add(hold);
         } else if (file instanceof InterimName interim && interim.writer().equals(writer)) {

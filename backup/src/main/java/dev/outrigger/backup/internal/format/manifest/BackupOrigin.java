@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.format.manifest;
 
-import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.json.JsonObject;
@@ -28,12 +27,6 @@ public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> 
     /** Creates an origin without a stamp. */
     public BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule) {
         this(writer, sequence, rule, Optional.empty());
-    }
-
-    /** Tells whether a backup is known to have asked for all tables of its node. A rule is no proof, since a request can name one. */
-    public boolean isOfAllTables(BackupId id) {
-        return stamp.map(Stamp::ofAllTables)
-                .orElse(rule.isPresent() && id.value().startsWith(BackupId.SCHEDULED_PREFIX));
     }
 
     static void requireSequence(long sequence) {

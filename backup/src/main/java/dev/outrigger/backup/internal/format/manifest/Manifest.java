@@ -18,17 +18,16 @@ import java.util.stream.Stream;
  * The manifest of a backup: its tables and their files. A backup exists if its manifest exists. A tombstone replaces the manifest of a
  * deleted backup.
  *
- * @param id of the backup
  * @param timestamp when the backup was requested, with milliseconds
  * @param origin its writer and retention rule; empty for backups of earlier versions and for tombstones without a backup
- * @param product that wrote the backup
- * @param token by which the writer recognizes its own manifest
+ * @param product the application that wrote the backup
+ * @param token the value by which the writer recognizes its own manifest
  * @param status tells backups from tombstones
- * @param capabilities of the store
- * @param location of the backup when it was written
+ * @param capabilities what the store supported
+ * @param location where the backup was written
  * @param tables sorted by name
  * @param lockedUntil until when the store protects all files at that location, as of the commit; empty if it does not protect one of them
- * @param deletion of a tombstone, if it records that
+ * @param deletion who has deleted the backup and when, if this is a tombstone that records it
  */
 public record Manifest(
         BackupId id,
@@ -89,6 +88,14 @@ public record Manifest(
                 .toList();
     }
 
+    /** Returns the names of the completed or of the failed tables, sorted. */
+    public List<TableName> tableNames(TableStatus wanted) {
+        return tables.stream()
+                .filter(table -> table.status() == wanted)
+                .map(ManifestTable::name)
+                .toList();
+    }
+
     /** Returns to whom all files are encrypted; none for a tombstone without files. */
     public Recipients recipients() {
         return files().findFirst().map(BackupFile::recipients).orElse(Recipients.NONE);
@@ -118,6 +125,10 @@ public record Manifest(
         return tables.stream().mapToLong(ManifestTable::rawBytes).sum();
     }
 
+    public Stream<ManifestShard> shards() {
+        return tables.stream().flatMap(table -> table.shards().stream());
+    }
+
     /** Returns the number of shards of all tables. */
     public int shardCount() {
         return tables.stream().mapToInt(table -> table.shards().size()).sum();
@@ -128,7 +139,7 @@ public record Manifest(
         return fileBytes() + pieces(tables).mapToLong(ShardPieces::bytes).sum();
     }
 
-    /** Returns how many of them were written for this backup. */
+    /** Returns how many bytes of its files and pieces were written for this backup. */
     public long addedBytes() {
         return fileBytes() + pieces(tables).mapToLong(ShardPieces::addedBytes).sum();
     }

@@ -8,7 +8,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -23,8 +22,6 @@ import java.util.stream.Stream;
  *
  * <p>No two results have the same name. So a process that was paused can neither replace nor remove a result that it does not know.
  *
- * @param id of the backup
- * @param outcome of the verification
  * @param time when the verification ended, in whole seconds
  * @param random 16 hexadecimal digits
  */
@@ -66,11 +63,6 @@ public record VerificationName(BackupId id, Outcome outcome, Instant time, Strin
         private String label() {
             return name().toLowerCase(Locale.ROOT);
         }
-    }
-
-    /** Tells whether the results of a backup say that it is damaged. */
-    public static boolean anyDamaged(List<VerificationName> results) {
-        return results.stream().anyMatch(name -> name.outcome() == Outcome.DAMAGED);
     }
 
     /** Returns a new name. */

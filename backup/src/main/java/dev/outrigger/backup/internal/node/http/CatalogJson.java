@@ -123,7 +123,7 @@ final class CatalogJson {
 
     /** Writes when and how the backup was last proven to be good. A rehearsed restore proves more than reading it. */
     private static void writeProof(JsonWriter json, BackupEntry entry) {
-        Optional<Instant> restored = entry.provenAt();
+        Optional<Instant> restored = entry.checks().provenAt();
         Optional<Instant> read = entry.checks().readAt();
         json.field("proven_at", restored.or(() -> read).orElse(null))
                 .field(

@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.node.upkeep;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.retention.KeepSettings;
 import dev.outrigger.backup.internal.repository.retention.Retention;
@@ -98,7 +98,7 @@ final class Survey {
         Set<BackupId> ids = repository.index().entries(context.writer()).stream()
                 .map(IndexEntry::id)
                 .collect(Collectors.toSet());
-        return repository.verifications().of(ids).values().stream().anyMatch(VerificationName::anyDamaged);
+        return repository.verifications().of(ids).values().stream().anyMatch(VerificationHistory::isDamaged);
     }
 
     private void addUnreadable(String effect, BadManifestException refusal) {

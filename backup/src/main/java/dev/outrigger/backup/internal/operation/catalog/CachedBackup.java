@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a list needs to know of a backup. Its tables are packed into one text, which needs a fraction of the memory of a list of names.
+ * The form in which lists cache a backup. Its tables are packed into one text, which needs a fraction of the memory of a list of names.
  *
- * @param entry without tables
- * @param tables packed
- * @param damagedTables packed; empty if not all damage is known
+ * @param entry the backup, with an empty list of tables
+ * @param tables the packed names of its completed tables
+ * @param damagedTables the packed names of its damaged tables; empty if not all damage is known
  * @param storedAt when the store received the manifest, if retention needs that
  */
 record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTables, Optional<Instant> storedAt) {
@@ -33,7 +33,7 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
     }
 
     /** A name may contain any character, so its length precedes it. */
-    private static String pack(Collection<TableName> tables) {
+    static String pack(Collection<TableName> tables) {
         StringBuilder packed = new StringBuilder();
         tables.forEach(table -> packed.append((char) table.value().length()).append(table.value()));
         return packed.isEmpty() ? "" : packed.toString();

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -101,7 +102,7 @@ final class CatalogScan implements BackupRepository.Visitor {
             StoredObject manifest,
             VersionMap.Key key,
             List<MarkerName> restores,
-            List<VerificationName> results) {
+            VerificationHistory results) {
 
         ListedManifests.Entry entry() {
             return ListedManifests.Entry.of(id, manifest);
@@ -193,7 +194,8 @@ final class CatalogScan implements BackupRepository.Visitor {
             Described backup = described.pop();
             if (backup.manifest.isPresent()) {
                 StoredObject manifest = backup.manifest.get();
-                add(new Listed(backup.id, manifest, key(manifest, backup.results), backup.restores, backup.results));
+                VerificationHistory results = new VerificationHistory(backup.results);
+                add(new Listed(backup.id, manifest, key(manifest, backup.results), backup.restores, results));
             }
         }
     }
@@ -270,8 +272,7 @@ final class CatalogScan implements BackupRepository.Visitor {
                     ? repository.modifiedAt(new ManifestName(listed.id()))
                     : Optional.empty();
         } catch (BadManifestException e) {
-            // Perhaps another version was read. The listed one can return, if somebody repairs the manifest from a
-            // copy.
+            // Another version may have been read, and the listed one can be put back from a copy.
             if (repository.stat(listed.manifest().name()).equals(Optional.of(listed.manifest()))) {
                 cache.putTimestamp(listed.key(), CatalogCache.CORRUPT);
             }
@@ -298,7 +299,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     }
 
     private CachedBackup content(Listed listed, BackupEntry entry) throws IOException {
-        List<VerificationName> results = retention.dependsOnDamage(entry) ? listed.results() : List.of();
+        VerificationHistory results = retention.dependsOnDamage(entry) ? listed.results() : VerificationHistory.NONE;
         CachedBackup backup = CachedBackup.of(entry, repository.verifications().damagedTables(entry.tables(), results));
         // Most backups have the tables of the one before, and a batch of thousands of tables each would be large.
         String before = lastTables;

@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.operation.catalog;
 
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.operation.catalog.CatalogScan.Found;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.retention.BackupTimes;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups.Summary;
@@ -41,7 +41,7 @@ final class ListedRetention implements CatalogScan.Observer {
 
     private final Set<BackupId> ids;
     private final Map<BackupId, CachedBackup> backups = new HashMap<>();
-    private final Map<BackupId, List<VerificationName>> results = new HashMap<>();
+    private final Map<BackupId, VerificationHistory> results = new HashMap<>();
     private final Set<String> tables = new HashSet<>();
     private long characters;
     private Optional<BackupId> corrupt = Optional.empty();
@@ -98,7 +98,7 @@ final class ListedRetention implements CatalogScan.Observer {
     }
 
     private boolean isOwn(BackupEntry entry) {
-        return entry.origin().map(BackupOrigin::writer).equals(Optional.of(context.writer()));
+        return entry.writer().equals(Optional.of(context.writer()));
     }
 
     /** Receives each backup that a scan finds. */
@@ -117,7 +117,7 @@ final class ListedRetention implements CatalogScan.Observer {
 
     private void collect(Found found) {
         backups.put(found.listed().id(), found.backup());
-        results.put(found.listed().id(), List.copyOf(found.listed().results()));
+        results.put(found.listed().id(), found.listed().results());
     }
 
     /** Returns a text for those backups of a page that are in the index of this node's writer. */
@@ -159,16 +159,12 @@ final class ListedRetention implements CatalogScan.Observer {
                         CachedBackup.unpack(packed).forEach(name -> shown.computeIfAbsent(name, TableName::new)));
         Map<String, List<TableName>> unpacked = new HashMap<>();
         Map<BackupId, Summary> summaries = new HashMap<>();
-        backups.forEach((id, backup) -> summaries.put(
-                id,
-                new Summary(
-                        backup.entry().origin(),
-                        backup.entry().series(),
-                        backup.entry().sizeBytes().orElse(0),
-                        unpacked.computeIfAbsent(backup.tables(), packed -> unpack(packed, shown)),
-                        backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown))),
-                        backup.entry().status() == EntryStatus.PARTIAL,
-                        new BackupTimes(backup.entry().timestamp().orElseThrow(), backup.storedAt()))));
+        backups.forEach((id, backup) -> {
+            List<TableName> names = unpacked.computeIfAbsent(backup.tables(), packed -> unpack(packed, shown));
+            BackupContents contents = backup.entry().contents().orElseThrow().withTables(names);
+            Optional<Set<TableName>> damaged = backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown)));
+            summaries.put(id, new Summary(contents, damaged, backup.storedAt()));
+        });
         List<IndexEntry> entries =
                 index.orElseGet(() -> own.stream().map(this::indexEntry).toList());
         return new WriterBackups(context, repository, context.writer()).describe(rule, entries, results, summaries);
@@ -182,7 +178,6 @@ final class ListedRetention implements CatalogScan.Observer {
 
     private IndexEntry indexEntry(Found own) {
         BackupEntry entry = own.backup().entry();
-        return new IndexEntry(
-                context.writer().encoded(), entry.origin().orElseThrow().sequence(), entry.id());
+        return new IndexEntry(context.writer().encoded(), entry.sequence(), entry.id());
     }
 }

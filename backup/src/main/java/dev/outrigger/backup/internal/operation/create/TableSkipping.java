@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.base.disk.OpenFileSurvey;
-import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -147,17 +147,9 @@ final class TableSkipping {
     }
 
     private boolean hasTable(BackupId id, TableName name) throws IOException {
-        try {
-            return repository
-                    .manifests()
-                    .readOrMalformed(id)
-                    .filter(manifest -> manifest.status().isBackup())
-                    .flatMap(manifest -> manifest.table(name))
-                    .filter(found -> found.status() == TableStatus.COMPLETED)
-                    .isPresent();
-        } catch (BadManifestException e) {
-            return false;
-        }
+        Optional<Manifest> backup = repository.manifests().readableBackup(id);
+        return backup.isPresent()
+                && backup.get().tableNames(TableStatus.COMPLETED).contains(name);
     }
 
     /** Says why a shard is read in full, unless the backup has given this reason before. */

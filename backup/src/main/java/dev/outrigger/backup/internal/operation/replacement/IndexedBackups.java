@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -27,9 +28,8 @@ import java.util.stream.Stream;
  */
 final class IndexedBackups {
 
-    static final Comparator<BackupEntry> NEWEST_FIRST = Comparator.comparingLong(BackupEntry::sequence)
-            .thenComparing(BackupEntry::id)
-            .reversed();
+    static final Comparator<BackupEntry> NEWEST_FIRST =
+            Comparator.comparing(backup -> backup.contents().orElseThrow(), BackupContents.NEWEST_FIRST);
 
     private final WriterName writer;
 
@@ -81,8 +81,8 @@ final class IndexedBackups {
                 known.put(
                         entry,
                         asBackup(repository, manifest)
-                                .filter(backup -> backup.writer().equals(Optional.of(writer))
-                                        && backup.sequence() == entry.sequence())
+                                .filter(backup ->
+                                        backup.contents().orElseThrow().isIndexedAs(writer, entry))
                                 .map(backup ->
                                         backup.withTables(tableLists.computeIfAbsent(backup.tables(), same -> same))));
             }

@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.format.manifest.Stamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.RepositoryFile;
-import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests.State;
@@ -273,7 +272,7 @@ final class LocationReview {
                 .of(foreign.stream().map(BackupEntry::id).collect(Collectors.toSet()))
                 .entrySet()
                 .stream()
-                .filter(results -> VerificationName.anyDamaged(results.getValue()))
+                .filter(results -> results.getValue().isDamaged())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -99,8 +100,7 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
     private static boolean namesNode(BackupRepository repository, BackupId backup, String node) throws IOException {
         try {
             return repository.manifests().backup(backup).stream()
-                    .flatMap(manifest -> manifest.completedTables().stream())
-                    .flatMap(table -> table.shards().stream())
+                    .flatMap(Manifest::shards)
                     .anyMatch(shard -> shard.node().equals(node));
         } catch (BadManifestException e) {
             throw new IOException("the manifest of backup " + backup + " has changed during the search", e);

@@ -71,7 +71,7 @@ public record ReplacementNote(
                         found.stream().flatMap(location -> location.ofOthers().stream()))
                 .toList();
         Comparator<BackupEntry> largestFirst =
-                likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0));
+                likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0L));
         // The newest, but they must not hide the largest.
         List<BackupEntry> shown = Stream.concat(
                         all.stream().min(largestFirst).stream(),
@@ -222,7 +222,7 @@ public record ReplacementNote(
                 + (doubtAbout(backup) == Doubt.NEW_DATA ? "may be empty, " : "") + "made "
                 + ReadableUnits.time(backup.time()) + ", " + backup.tables().size()
                 + (backup.tables().size() == 1 ? " table, " : " tables, ")
-                + ReadableUnits.size(backup.sizeBytes().orElse(0)) + ", at " + backup.location()
+                + ReadableUnits.size(backup.sizeBytes().orElse(0L)) + ", at " + backup.location()
                 + ")";
     }
 
@@ -239,7 +239,7 @@ public record ReplacementNote(
                                 .field("backup_id", backup.id().clientId())
                                 .field("location", backup.location())
                                 .field("timestamp", backup.time())
-                                .field("size_bytes", backup.sizeBytes().orElse(0))
+                                .field("size_bytes", backup.sizeBytes().orElse(0L))
                                 .strings(
                                         "tables",
                                         backup.tables().stream()

@@ -8,7 +8,6 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.repository.ArchivedPieces;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -144,7 +143,7 @@ public final class RestorePlanner {
                     + " A dry run with table_names names those of a table.");
         }
         uncheckedPieces.ifPresent(warnings::add);
-        if (VerificationName.anyDamaged(repository.verifications().of(plan.backup()))) {
+        if (repository.verifications().of(plan.backup()).isDamaged()) {
             warnings.add("Backup " + plan.backup().clientId()
                     + " is listed as damaged, so some of its tables may not be restored."
                     + " If one fails, restore it from another backup.");

@@ -11,12 +11,15 @@ import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -58,7 +61,6 @@ public final class BackupVerifier {
     /**
      * A verified backup.
      *
-     * @param result of the verification
      * @param newDamage whether the backup is damaged and no earlier verification has found that
      * @param stored whether the result is stored beside the backup, and those of the others too; false if the location cannot be written
      * @param others the results of other backups that have the same damaged pieces, unless that was known
@@ -66,14 +68,22 @@ public final class BackupVerifier {
     public record Verified(
             VerificationResult result, boolean newDamage, boolean stored, List<VerificationResult> others) {}
 
-    /** Reads the manifests of all backups that the job will verify, so that its progress has a total. Without an answer there is none. */
-    public void announceTotal(List<BackupId> ids) throws InterruptedIOException {
+    /** Reads the manifest of the backup that the job will verify, so that its progress has a total. Without an answer there is none. */
+    public void announceTotal(BackupId id) throws InterruptedIOException {
         try {
-            verification.announceTotal(ids);
+            control.throwIfStopped();
+            Optional<Manifest> backup = readable(id);
+            control.total(
+                    backup.map(Manifest::rawBytes).orElse(0L),
+                    backup.map(Manifest::shardCount).orElse(0));
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
-            control.log(Sentences.join("The size of the backups is unknown", Repositories.describe(e)));
+            if (e instanceof StoreException failure && (failure.isPermanent() || failure.mayConcernOneObject())) {
+                control.total(0, 0); // The verification reports this failure.
+            } else {
+                control.log(Sentences.join("The size of the backups is unknown", Repositories.describe(e)));
+            }
         }
     }
 
@@ -87,7 +97,7 @@ public final class BackupVerifier {
     public Verified verify(BackupId id) throws IOException, RejectedRequestException {
         // To find the earlier results reads the names of a whole directory, which can have thousands of tombstones.
         verification.requireExists(id);
-        List<VerificationName> earlier = repository.verifications().of(id);
+        VerificationHistory earlier = repository.verifications().of(id);
         return record(verification.run(id), earlier);
     }
 
@@ -97,7 +107,7 @@ public final class BackupVerifier {
      * @param earlier the results that were listed before the first of the known pieces was read
      * @param known the pieces that are not read again
      */
-    Verified verifyHashes(BackupId id, List<VerificationName> earlier, ReadPieces known)
+    Verified verifyHashes(BackupId id, VerificationHistory earlier, ReadPieces known)
             throws IOException, RejectedRequestException {
         return record(verification.run(id, Optional.of(known)), earlier);
     }
@@ -107,9 +117,9 @@ public final class BackupVerifier {
         return verification.hasBegun(id);
     }
 
-    private Verified record(VerificationResult result, List<VerificationName> earlier) throws IOException {
+    private Verified record(VerificationResult result, VerificationHistory earlier) throws IOException {
         Map<VerificationName, VerificationResult> standing =
-                result.decrypted() ? Map.of() : damageFoundWithKey(earlier);
+                result.decrypted() ? Map.of() : damageFoundWithKey(earlier.results());
         if (result.isFine() && !standing.isEmpty()) {
             control.log("Backup " + result.id()
                     + " has the right hashes, but stays damaged until a node with its private key has verified it.");
@@ -123,11 +133,10 @@ public final class BackupVerifier {
         writer.store(
                 result,
                 result.outcome(),
-                earlier.stream()
+                earlier.results().stream()
                         .filter(name -> !standing.containsKey(name) && isReplaced(name.outcome(), result))
                         .toList());
-        boolean knownBefore = earlier.stream().anyMatch(name -> !name.outcome().isFine());
-        return new Verified(result, !result.isFine() && !knownBefore, writer.storedAll(), others);
+        return new Verified(result, !result.isFine() && !earlier.hasBadResult(), writer.storedAll(), others);
     }
 
     private List<VerificationResult> share(VerificationResult result, ResultWriter writer) throws IOException {
@@ -155,13 +164,13 @@ public final class BackupVerifier {
      * @param earlier the results that were stored before the rehearsal
      * @return false if the result cannot be stored
      */
-    public boolean recordRestore(Manifest backup, List<VerificationName> earlier) throws IOException {
+    public boolean recordRestore(Manifest backup, VerificationHistory earlier) throws IOException {
         int files = (int) backup.files().count();
         ResultWriter writer = new ResultWriter(context, repository, control);
         writer.store(
                 VerificationResult.of(backup.id(), backup.token(), files, List.of()),
                 Outcome.VERIFIED_BY_RESTORE,
-                earlier);
+                earlier.results());
         return writer.storedAll();
     }
 
@@ -205,26 +214,18 @@ public final class BackupVerifier {
      */
     public void recordEarlierDamage(VerificationResult result, Instant foundAt) throws IOException {
         Instant second = foundAt.truncatedTo(ChronoUnit.SECONDS);
-        try {
-            Optional<String> token = repository.manifests().backup(result.id()).map(Manifest::token);
-            if (token.isPresent()
-                    && token.equals(result.token())
-                    && repository.verifications().of(result.id()).stream()
-                            .allMatch(name -> name.outcome() == Outcome.UNREADABLE
-                                    || name.time().isBefore(second))) {
-                repository
-                        .verifications()
-                        .add(
-                                new VerificationRecord(foundAt, context.nodeId(), result),
-                                Outcome.DAMAGED,
-                                context.random());
-            }
-        } catch (BadManifestException e) {
-            // Each node sees for itself that the manifest is corrupt.
+        Optional<String> token = readable(result.id()).map(Manifest::token);
+        VerificationRecords records = repository.verifications();
+        if (token.isPresent()
+                && token.equals(result.token())
+                && records.of(result.id()).results().stream()
+                        .allMatch(name -> name.outcome() == Outcome.UNREADABLE
+                                || name.time().isBefore(second))) {
+            records.add(new VerificationRecord(foundAt, context.nodeId(), result), Outcome.DAMAGED, context.random());
         }
     }
 
-    /** Such damage may be in a file that has the right hash. So only a node with a key can tell that it is gone. */
+    /** Returns the damage that only a node with a key can clear, because it may be in a file that has the right hash. */
     private Map<VerificationName, VerificationResult> damageFoundWithKey(List<VerificationName> results)
             throws IOException {
         Map<VerificationName, VerificationResult> damage = new LinkedHashMap<>();

@@ -85,8 +85,7 @@ final class HashCheck {
         }
     }
 
-    private void remember(PieceStore pieces, ManifestShard shard, ReadPieces.Reading reading)
-            throws IOException, InterruptedException {
+    private void remember(PieceStore pieces, ManifestShard shard, ReadPieces.Reading reading) throws IOException {
         PieceStore.Check claim = piece -> {
             control.throwIfStopped();
             reading.claim(piece);

@@ -3,15 +3,14 @@ package dev.outrigger.backup.internal.operation.verify;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +36,7 @@ final class SeriesVerifier implements AutoCloseable {
     private final HashCheck hashes;
     private final ReadPieces read;
 
-    private Optional<Map<BackupId, List<VerificationName>>> earlier = Optional.empty();
+    private Optional<Map<BackupId, VerificationHistory>> earlier = Optional.empty();
     private boolean needsFullReading;
     private boolean damaged;
 
@@ -75,14 +74,15 @@ final class SeriesVerifier implements AutoCloseable {
     BackupVerifier.Verified verify(BackupId id) throws IOException, RejectedRequestException {
         if (earlier.isEmpty()) {
             earlier = Optional.of(repository.verifications().of(ids));
-            if (earlier.get().values().stream().anyMatch(VerificationName::anyDamaged)) {
+            if (earlier.get().values().stream().anyMatch(VerificationHistory::isDamaged)) {
                 stopSharing();
             }
         }
         BackupVerifier.Verified verified;
         if (!needsFullReading && mayShare()) {
             rememberPassed();
-            verified = verifier.verifyHashes(id, earlier.orElseThrow().getOrDefault(id, List.of()), read);
+            verified =
+                    verifier.verifyHashes(id, earlier.orElseThrow().getOrDefault(id, VerificationHistory.NONE), read);
         } else {
             verified = verifier.verify(id);
             if (needsFullReading && verified.result().isFine()) {

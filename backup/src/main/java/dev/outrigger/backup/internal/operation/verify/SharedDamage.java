@@ -11,7 +11,6 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
@@ -96,7 +95,7 @@ final class SharedDamage {
                 .filter(finding -> finding.damage().piece().isPresent())
                 .map(DamagedFile::file)
                 .collect(Collectors.toSet());
-        for (ManifestShard shard : shardsOf(damaged)) {
+        for (ManifestShard shard : damaged.shards().toList()) {
             try {
                 if (lists.contains(shard.file().name())) {
                     findDamage(damaged, shard, collect);
@@ -128,14 +127,8 @@ final class SharedDamage {
         return results;
     }
 
-    private static List<ManifestShard> shardsOf(Manifest backup) {
-        return backup.tables().stream()
-                .flatMap(table -> table.shards().stream())
-                .toList();
-    }
-
     private List<DamagedFile> findingsOf(Manifest backup) throws IOException {
-        List<ManifestShard> suspects = shardsOf(backup).stream()
+        List<ManifestShard> suspects = backup.shards()
                 .filter(shard -> listing.isPresent()
                         || !Collections.disjoint(
                                 runs, shard.pieces().orElseThrow().runs()))
@@ -163,9 +156,6 @@ final class SharedDamage {
             throws IOException {
         try {
             return pieces.findDamage(shard, check);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
         } catch (FailedReadException e) {
             return Optional.of(doubt(e, backup).orElseThrow(() -> e));
         } catch (StoreException e) {

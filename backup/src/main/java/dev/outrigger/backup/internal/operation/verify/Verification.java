@@ -90,27 +90,6 @@ public final class Verification {
         }
     }
 
-    /** Announces the size of the backups that the job will verify. Unreadable manifests do not count, since their files are not read. */
-    void announceTotal(List<BackupId> ids) throws IOException {
-        long bytes = 0;
-        int shards = 0;
-        for (BackupId id : ids) {
-            control.throwIfStopped();
-            try {
-                Optional<Manifest> manifest = manifests.backup(id);
-                bytes += manifest.map(Manifest::rawBytes).orElse(0L);
-                shards += manifest.map(Manifest::shardCount).orElse(0);
-            } catch (BadManifestException e) {
-                // The verification reports it.
-            } catch (StoreException e) {
-                if (!e.isPermanent() && !e.mayConcernOneObject()) { // Otherwise the verification reports it.
-                    throw e;
-                }
-            }
-        }
-        control.total(bytes, shards);
-    }
-
     boolean hasBegun(BackupId id) {
         return begun.equals(Optional.of(id));
     }

@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.ObjectStatus;
 import java.io.IOException;
@@ -27,12 +26,7 @@ public final class CommitCheck {
     /** Returns why a shard could not be restored. Takes one request if the listing has all its pieces. */
     public Optional<Damage> findDamage(ManifestShard shard) throws IOException {
         control.throwIfStopped();
-        try {
-            return isListed(shard) ? Optional.empty() : store.findDamage(shard, this::findDamage);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
-        }
+        return isListed(shard) ? Optional.empty() : store.findDamage(shard, this::findDamage);
     }
 
     /** Blames no piece, since the hash of the list is known only at its end. */

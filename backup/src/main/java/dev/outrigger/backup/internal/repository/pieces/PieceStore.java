@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ChunkedBytes;
@@ -133,8 +134,7 @@ public final class PieceStore {
     }
 
     /** Tells whether the list of a shard is intact, and each of its pieces is still the object that was written, and can be read now. */
-    public boolean isUnchanged(ManifestShard shard, PieceListing readable, JobControl control)
-            throws IOException, InterruptedException {
+    public boolean isUnchanged(ManifestShard shard, PieceListing readable, JobControl control) throws IOException {
         ListedPieces listed = listed(readable);
         Check check = piece -> {
             control.throwIfStopped();
@@ -181,7 +181,7 @@ public final class PieceStore {
     }
 
     /** Returns the damage of the list of a shard, or else the first damage that a check finds in one of its pieces. */
-    public Optional<Damage> findDamage(ManifestShard shard, Check check) throws IOException, InterruptedException {
+    public Optional<Damage> findDamage(ManifestShard shard, Check check) throws IOException {
         try (PieceList list = list(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
                 Optional<Damage> damage = check.findDamage(piece.get());
@@ -192,6 +192,9 @@ public final class PieceStore {
             return Optional.empty();
         } catch (CorruptArchiveException e) {
             return Optional.of(e.damage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Interrupts.toIoException(e);
         }
     }
 

@@ -43,7 +43,9 @@ public final class BackupTotals {
     }
 
     public void add(WriterName writer, WriterBackup backup) {
-        add(Group.of(Optional.of(writer), backup.rule()), new Total(1, backup.sizeBytes()));
+        add(
+                Group.of(Optional.of(writer), backup.rule()),
+                new Total(1, backup.contents().fileBytes()));
     }
 
     private void add(Group group, Total more) {

@@ -64,7 +64,8 @@ record PeriodWalk(PeriodUnit unit, int places) {
         List<BackupId> kept = new ArrayList<>();
         List<Set<TableName>> completed = new ArrayList<>();
         for (WriterBackup backup : newestFirst) {
-            if (!backup.partial() && completed.stream().noneMatch(newer -> newer.containsAll(backup.tables()))) {
+            if (!backup.contents().isPartial()
+                    && completed.stream().noneMatch(newer -> newer.containsAll(backup.tables()))) {
                 kept.add(backup.id());
                 if (!backup.isDamaged()) {
                     completed.add(Set.copyOf(backup.tables()));
@@ -75,7 +76,7 @@ record PeriodWalk(PeriodUnit unit, int places) {
         completed.forEach(copied::addAll);
         boolean hasGood = !completed.isEmpty();
         for (WriterBackup backup : newestFirst) {
-            if (backup.partial() && !(hasGood && copied.containsAll(backup.tables()))) {
+            if (backup.contents().isPartial() && !(hasGood && copied.containsAll(backup.tables()))) {
                 kept.add(backup.id());
                 if (!backup.isDamaged()) {
                     copied.addAll(backup.tables());

@@ -153,7 +153,7 @@ public final class Retention {
         for (WriterBackup backup :
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList()) {
             backup.tables().stream().filter(backup::isGood).forEach(good::add);
-            if (backup.hasDamagedResult() && !good.containsAll(backup.tables())) {
+            if (backup.checks().isDamaged() && !good.containsAll(backup.tables())) {
                 return Optional.of(backup.without(good));
             }
         }
@@ -254,11 +254,11 @@ public final class Retention {
                     reasons.putIfAbsent(
                             backup.id(),
                             "it may have the last good copy of table " + table
-                                    + (backup.verification().isEmpty()
+                                    + (backup.checks().results().isEmpty()
                                             ? ", though its series has damage and it is not verified"
                                             : ", since not all its damage is known"));
                 }
-                if (backup.damagedTables().isEmpty() && backup.passed() && !verified.contains(table)) {
+                if (backup.damagedTables().isEmpty() && backup.checks().hasPassed() && !verified.contains(table)) {
                     reasons.putIfAbsent(
                             backup.id(),
                             "it may have the last verified copy of table " + table
@@ -267,7 +267,7 @@ public final class Retention {
                 if (backup.isGood(table) && good.add(table)) {
                     reasons.putIfAbsent(backup.id(), "it has the last good copy of table " + table);
                 }
-                if (backup.isVerified() && verified.add(table)) {
+                if (backup.checks().isVerified() && verified.add(table)) {
                     reasons.putIfAbsent(backup.id(), "it has the last verified copy of table " + table);
                 }
             }

@@ -1,10 +1,8 @@
 package dev.outrigger.backup.internal.repository.retention;
 
-import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
-import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.format.manifest.Stamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
 import dev.outrigger.backup.internal.format.names.IndexEntry;
@@ -17,6 +15,7 @@ import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -38,8 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The backups of one writer at a location, by its index: what a deletion decides from, and what the list of backups explains. Used by one
@@ -59,7 +58,6 @@ public final class WriterBackups {
     /** One instance of each name: a thousand backups of a thousand tables would need a million. */
     private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
 
-    private final Map<BackupId, Stamp> stamps = new ConcurrentHashMap<>();
     private final List<Listed> unused = new ArrayList<>();
 
     /** Whether each series with an unverified backup was marked as damaged when the backups were read. */
@@ -67,7 +65,7 @@ public final class WriterBackups {
 
     private final NavigableMap<Long, SeriesFile.Member> membersBySequence = new ConcurrentSkipListMap<>();
 
-    /** One such backup of each of these series. */
+    /** One unverified backup of each series that has any. */
     private final Map<SeriesId, BackupId> unverifiedIn = new ConcurrentHashMap<>();
 
     private Optional<DroppedTables> dropped = Optional.empty();
@@ -79,7 +77,7 @@ public final class WriterBackups {
     private List<ChangeRecordName> changes = List.of();
 
     /** The results of verifications when the backups were read. */
-    private Map<BackupId, List<VerificationName>> results = Map.of();
+    private Map<BackupId, VerificationHistory> results = Map.of();
 
     private final Map<StoredObject, Summary> latest = new HashMap<>();
     private List<Listed> listed = List.of();
@@ -93,7 +91,7 @@ public final class WriterBackups {
         this(context, repository, writer, new KnownSummaries());
     }
 
-    /** Reads only the manifests that have changed since they were remembered. Who deletes must call {@link #readAfresh} first. */
+    /** Reads only the manifests that have changed since they were remembered. A deletion must call {@link #readAfresh} first. */
     public WriterBackups(
             BackupContext context, BackupRepository repository, WriterName writer, KnownSummaries remembered) {
         this.context = context;
@@ -106,19 +104,13 @@ public final class WriterBackups {
     }
 
     /**
-     * What retention needs to know of a backup.
+     * What was read from the store about one backup. A process remembers it, and a list takes it from its cache.
      *
-     * @param tables those that the backup has completely
-     * @param damagedTables of which a file is known to be damaged; empty if not all damage is known
+     * @param damagedTables the tables that have a damaged file; empty if not all damage is known
+     * @param storedAt when the store received the manifest, if the rule needs that
      */
     public record Summary(
-            Optional<BackupOrigin> origin,
-            Optional<SeriesId> series,
-            long sizeBytes,
-            List<TableName> tables,
-            Optional<Set<TableName>> damagedTables,
-            boolean partial,
-            BackupTimes times) {}
+            BackupContents contents, Optional<Set<TableName>> damagedTables, Optional<Instant> storedAt) {}
 
     /**
      * Reads all backups, without the copies of tables that were dropped on purpose.
@@ -134,11 +126,11 @@ public final class WriterBackups {
     /** Reads all backups with what a rule needs to decide. A calendar or an age costs one more request for each backup. */
     public List<WriterBackup> readFor(Optional<RetentionRule> rule) throws IOException, BadManifestException {
         boolean hasCalendar = rule.flatMap(RetentionRule::calendar).isPresent();
-        // Before the index, which then has every backup that a declaration names, while it exists.
+        // The index is read afterwards, so that it has each existing backup that a declaration names.
         dropped = Optional.of(DroppedTables.read(repository, writer, any -> true));
         List<IndexEntry> entries = index.entries(writer);
         Set<BackupId> ids = entries.stream().map(IndexEntry::id).collect(Collectors.toSet());
-        // The holds after the index, since a hold is written before the first entry above it.
+        // The holds are read after the index, since a hold is written before the first entry above it.
         repository.requests().all(() -> readHolds(hasCalendar), () -> results = verifications.of(ids));
         Function<BackupId, ListedManifests.Entry> versions = manifests.listById(ids);
         listed = entries.stream()
@@ -178,11 +170,11 @@ public final class WriterBackups {
         for (Listed each : listed) {
             versionUnlessDamaged(each)
                     .flatMap(version -> Optional.ofNullable(earlier.get(version)))
-                    .filter(summary -> !needsTimes || summary.times().stored().isPresent())
+                    .filter(summary -> !needsTimes || summary.storedAt().isPresent())
                     .ifPresentOrElse(summary -> found.put(each, summary), () -> unread.add(each));
         }
         isFresh = found.isEmpty();
-        found.values().forEach(summary -> summary.tables().forEach(name -> tableNames.putIfAbsent(name, name)));
+        found.values().forEach(summary -> summary.contents().tables().forEach(this::shared));
         unread.removeIf(each -> manifests.isKnownTombstone(each.manifest()));
         Optional<BadManifestException> malformed =
                 manifests.map(unread, Listed::manifest, each -> readInto(found, each)).stream()
@@ -197,17 +189,16 @@ public final class WriterBackups {
         return found;
     }
 
-    /** Saves later readers the manifests that were read. */
+    /** Remembers what was read, so that later readers need not read the same manifests. */
     public void remember() {
         remembered.replace(Map.copyOf(latest));
     }
 
-    /** A bad result names damaged tables, or the manifest may have rotted without a new version. */
+    /** Returns the key for remembering a backup. After a bad result there is none, because damage changes no version of a manifest. */
     private Optional<StoredObject> versionUnlessDamaged(Listed backup) {
         return backup.manifest()
                 .object()
-                .filter(any -> results.getOrDefault(backup.entry().id(), List.of()).stream()
-                        .allMatch(name -> name.outcome().isFine()));
+                .filter(any -> !checks(backup.entry().id()).hasBadResult());
     }
 
     private Optional<BadManifestException> readInto(Map<Listed, Summary> found, Listed backup) throws IOException {
@@ -223,8 +214,9 @@ public final class WriterBackups {
 
     private void readMarks(Map<Listed, Summary> found) throws IOException {
         List<SeriesId> series = listed.stream()
-                .filter(each -> !hasPassed(each.entry().id()))
-                .flatMap(each -> Optional.ofNullable(found.get(each)).flatMap(Summary::series).stream())
+                .flatMap(each -> Stream.ofNullable(found.get(each)))
+                .map(Summary::contents)
+                .flatMap(backup -> checks(backup.id()).unverifiedSeries(backup).stream())
                 .distinct()
                 .toList();
         repository
@@ -232,9 +224,8 @@ public final class WriterBackups {
                 .forEach(series, each -> marks.put(each, repository.pieces().isDamaged(each)));
     }
 
-    private boolean hasPassed(BackupId id) {
-        return results.getOrDefault(id, List.of()).stream()
-                .anyMatch(name -> name.outcome().isFine());
+    private VerificationHistory checks(BackupId id) {
+        return results.getOrDefault(id, VerificationHistory.NONE);
     }
 
     /**
@@ -248,14 +239,13 @@ public final class WriterBackups {
     public Map<BackupId, String> describe(
             Optional<RetentionRule> rule,
             List<IndexEntry> entries,
-            Map<BackupId, List<VerificationName>> knownResults,
+            Map<BackupId, VerificationHistory> knownResults,
             Map<BackupId, Summary> summaries)
             throws IOException {
         // Without a rule, no text depends on the tables.
         Set<String> tables = summaries.values().stream()
                 .filter(any -> rule.isPresent())
-                .map(Summary::tables)
-                .flatMap(List::stream)
+                .flatMap(summary -> summary.contents().tables().stream())
                 .distinct()
                 .map(TableName::encoded)
                 .collect(Collectors.toSet());
@@ -287,21 +277,15 @@ public final class WriterBackups {
         Map<BackupId, SoundCopy> sound = SoundCopies.find(changes, backups);
         Ownership ownership = writer.equals(context.writer()) ? context.ownership() : Ownership.OF_ALL;
         boolean hasForeign = backups.stream()
-                .anyMatch(backup ->
-                        ownership.isForeign(stamp(backup), backup.times().requested()));
+                .map(WriterBackup::contents)
+                .anyMatch(backup -> ownership.isForeign(backup.stamp(), backup.time()));
         List<WriterBackup> known = backups.stream()
-                .map(backup -> backup.withStanding(
-                        ownership.of(stamp(backup), backup.times().requested(), hasForeign)))
-                .map(backup -> Optional.ofNullable(sound.get(backup.id()))
-                        .map(backup::withSoundCopy)
-                        .orElse(backup))
+                .map(backup -> backup.withStanding(ownership.of(
+                        backup.contents().stamp(), backup.contents().time(), hasForeign)))
+                .map(backup -> backup.withSoundCopy(Optional.ofNullable(sound.get(backup.id()))))
                 .map(dropped.orElseThrow()::removeFrom)
                 .toList();
         return holds.map(read -> read.applyTo(known, interims)).orElse(known);
-    }
-
-    private Optional<Stamp> stamp(WriterBackup backup) {
-        return Optional.ofNullable(stamps.get(backup.id()));
     }
 
     /** Returns a backup of which somebody has found damage since the backups were read. */
@@ -317,9 +301,9 @@ public final class WriterBackups {
             return Optional.of(unmarked.get(marked).getValue());
         }
         return verifications.of(backups.stream().map(WriterBackup::id).collect(Collectors.toSet())).values().stream()
-                .flatMap(List::stream)
+                .flatMap(now -> now.results().stream())
                 .filter(name -> name.outcome() == Outcome.DAMAGED)
-                .filter(name -> !results.getOrDefault(name.id(), List.of()).contains(name))
+                .filter(name -> !checks(name.id()).results().contains(name))
                 .map(VerificationName::id)
                 .min(Comparator.naturalOrder());
     }
@@ -328,16 +312,13 @@ public final class WriterBackups {
     public Optional<BackupId> newestGood() throws IOException {
         List<IndexEntry> entries = index.entries(writer);
         for (int i = entries.size() - 1; i >= 0; i--) {
-            BackupId id = entries.get(i).id();
-            try {
-                if (readSummary(new ListedManifests.Entry(id, Optional.empty()), Optional.empty())
-                                .filter(isFor(entries.get(i)))
-                                .isPresent()
-                        && verifications.of(id).stream().noneMatch(name -> name.outcome() == Outcome.DAMAGED)) {
-                    return Optional.of(id);
-                }
-            } catch (BadManifestException e) {
-                // An older backup may be good.
+            IndexEntry entry = entries.get(i);
+            Optional<BackupContents> backup =
+                    repository.manifests().readableBackup(entry.id()).map(BackupContents::of);
+            if (backup.isPresent()
+                    && backup.get().isIndexedAs(writer, entry)
+                    && !verifications.of(entry.id()).isDamaged()) {
+                return Optional.of(entry.id());
             }
         }
         return Optional.empty();
@@ -383,59 +364,39 @@ public final class WriterBackups {
 
     private Optional<Summary> readSummary(ListedManifests.Entry manifest, Optional<Instant> stored)
             throws IOException, BadManifestException {
-        Optional<Manifest> backup = readManifest(manifest);
+        Optional<BackupContents> backup = readManifest(manifest).map(BackupContents::of);
         if (backup.isEmpty()) {
             return Optional.empty();
         }
-        List<TableName> tables = backup.get().completedTables().stream()
-                .map(table -> tableNames.computeIfAbsent(table.name(), name -> name))
-                .toList();
-        return Optional.of(new Summary(
-                backup.get().origin(),
-                backup.get().series(),
-                backup.get().fileBytes(),
-                tables,
-                verifications.damagedTables(tables, results.getOrDefault(manifest.id(), List.of())),
-                backup.get().status() == ManifestStatus.PARTIAL,
-                new BackupTimes(backup.get().timestamp(), stored)));
+        List<TableName> tables =
+                backup.get().tables().stream().map(this::shared).toList();
+        Optional<Set<TableName>> damaged = verifications.damagedTables(tables, checks(manifest.id()));
+        return Optional.of(new Summary(backup.get().withTables(tables), damaged, stored));
     }
 
-    /** Accepts the backup for which an entry was written. */
-    private Predicate<Summary> isFor(IndexEntry entry) {
-        return summary -> summary.origin()
-                .filter(origin -> origin.writer().equals(writer) && origin.sequence() == entry.sequence())
-                .isPresent();
+    private TableName shared(TableName name) {
+        return tableNames.computeIfAbsent(name, same -> same);
     }
 
     private Optional<WriterBackup> backup(IndexEntry entry, Optional<Summary> stored) throws IOException {
-        Optional<Summary> found = stored.filter(isFor(entry));
+        Optional<Summary> found = stored.filter(summary -> summary.contents().isIndexedAs(writer, entry));
         if (found.isEmpty()) {
             return Optional.empty();
         }
         Summary summary = found.get();
-        summary.origin().flatMap(BackupOrigin::stamp).ifPresent(stamp -> stamps.put(entry.id(), stamp));
-        summary.series()
-                .ifPresent(
-                        series -> membersBySequence.put(entry.sequence(), new SeriesFile.Member(series, entry.id())));
-        List<VerificationName> own = results.getOrDefault(entry.id(), List.of());
-        boolean passed = hasPassed(entry.id());
-        boolean suspect = summary.series().isPresent()
-                && !passed
-                && isDamaged(summary.series().get(), entry.id());
+        Optional<SeriesId> series = summary.contents().series();
+        series.ifPresent(id -> membersBySequence.put(entry.sequence(), new SeriesFile.Member(id, entry.id())));
+        VerificationHistory checks = checks(entry.id());
+        Optional<SeriesId> unverified = checks.unverifiedSeries(summary.contents());
+        boolean suspect = unverified.isPresent() && isDamaged(unverified.get(), entry.id());
         return Optional.of(new WriterBackup(
-                entry.id(),
-                entry.sequence(),
-                summary.origin().orElseThrow().rule(),
-                summary.sizeBytes(),
-                summary.tables(),
-                own.stream().max(VerificationName.VALIDITY).map(VerificationName::outcome),
+                summary.contents(),
+                checks,
                 suspect ? Optional.empty() : summary.damagedTables(),
-                Optional.empty(),
-                Optional.empty(),
                 suspect,
-                passed,
-                summary.partial(),
-                summary.times(),
+                summary.storedAt(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Ownership.Standing.OWN));
     }

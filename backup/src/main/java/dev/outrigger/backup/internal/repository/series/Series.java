@@ -14,7 +14,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceList;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
@@ -23,7 +22,6 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -75,7 +73,12 @@ public final class Series {
                 ids.add(entry.id());
             }
         }
-        visit(ids, repository.manifests(), visitor);
+        for (BackupId member : ids) {
+            Optional<Manifest> backup = backup(repository.manifests(), member);
+            if (backup.isPresent()) {
+                visitor.visit(backup.get());
+            }
+        }
     }
 
     private boolean isOfSeries(BackupId backup) throws IOException {
@@ -90,26 +93,13 @@ public final class Series {
         }
     }
 
-    private void visit(Collection<BackupId> ids, StoredManifests manifests, Visitor visitor) throws IOException {
-        for (BackupId member : ids) {
-            Optional<Manifest> backup = backup(manifests, member);
-            if (backup.isPresent()) {
-                visitor.visit(backup.get());
-            }
-        }
-    }
-
     private boolean isOwnBackup(Manifest found) {
         return found.status().isBackup() && found.series().equals(Optional.of(id));
     }
 
     /** Returns the manifest of a member, if it is a backup of this series and can be read. */
     Optional<Manifest> backup(StoredManifests manifests, BackupId member) throws IOException {
-        try {
-            return manifests.readOrMalformed(member).filter(this::isOwnBackup);
-        } catch (BadManifestException e) {
-            return Optional.empty(); // The list of backups shows it as corrupt.
-        }
+        return manifests.readableBackup(member).filter(this::isOwnBackup);
     }
 
     /**
@@ -146,12 +136,7 @@ public final class Series {
     }
 
     private Optional<DamagedShard> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
-        try {
-            return pieces.findDamage(shard, check).map(damage -> new DamagedShard(shard, damage));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
-        }
+        return pieces.findDamage(shard, check).map(damage -> new DamagedShard(shard, damage));
     }
 
     /**

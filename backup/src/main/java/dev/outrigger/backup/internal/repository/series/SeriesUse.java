@@ -29,8 +29,7 @@ final class SeriesUse {
 
     void addBackup(Manifest backup) {
         tokens.put(backup.id(), backup.token());
-        listBytes += backup.tables().stream()
-                .flatMap(table -> table.shards().stream())
+        listBytes += backup.shards()
                 .mapToLong(shard -> Math.max(MIN_LIST_BYTES, shard.file().bytes()))
                 .sum();
         if (sequenceOf(backup.origin()) >= sequenceOf(newest)) {

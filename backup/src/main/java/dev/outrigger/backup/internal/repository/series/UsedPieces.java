@@ -115,9 +115,7 @@ final class UsedPieces {
                     .filter(found -> found.status().isBackup()
                             && found.token().equals(use.tokens().get(read.id())));
             if (same.isPresent()) {
-                same.get().tables().stream()
-                        .flatMap(table -> table.shards().stream())
-                        .forEach(shard -> lists.add(new ShardList(read.id(), shard)));
+                same.get().shards().forEach(shard -> lists.add(new ShardList(read.id(), shard)));
             } else if (marked.remove(use.series())) {
                 control.log("the used piece groups of series " + use.series() + " stay whole for now: backup "
                         + read.id().clientId() + " has just been deleted, or its manifest has become unreadable");

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
@@ -21,6 +22,7 @@ import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
@@ -41,7 +43,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -86,23 +87,27 @@ class BackupCatalogTest {
                 location.store.stat(new ObjectName(manifestName("b1"))).orElseThrow();
         long bytes =
                 location.allObjects().stream().mapToLong(StoredObject::bytes).sum() - manifest.bytes();
+        BackupContents contents = new BackupContents(
+                new BackupId("b1"),
+                START,
+                Optional.of(new BackupOrigin(new WriterName(TestLocation.NODE), 1, Optional.of(TestLocation.RULE))),
+                TestLocation.PRODUCT,
+                List.of(new TableName("users")),
+                true,
+                Recipients.NONE,
+                bytes,
+                Optional.empty());
         assertThat(entry)
                 .isEqualTo(new BackupEntry(
                         new BackupId("b1"),
-                        Optional.of(START),
-                        List.of(new TableName("users")),
                         LOCATION,
-                        Optional.of(TestLocation.PRODUCT),
-                        Optional.of(
-                                new BackupOrigin(new WriterName(TestLocation.NODE), 1, Optional.of(TestLocation.RULE))),
-                        EntryStatus.PARTIAL,
-                        Recipients.NONE,
+                        Optional.of(contents),
                         Optional.empty(),
-                        BackupEntry.Checks.NONE,
-                        OptionalLong.of(bytes),
-                        Optional.empty(),
+                        VerificationHistory.NONE,
                         Optional.empty(),
                         Optional.empty()));
+        assertThat(entry.status()).isEqualTo(EntryStatus.PARTIAL);
+        assertThat(entry.sizeBytes()).contains(bytes);
     }
 
     @Test

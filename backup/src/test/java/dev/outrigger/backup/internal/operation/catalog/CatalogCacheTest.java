@@ -86,8 +86,7 @@ class CatalogCacheTest {
     @Test
     void anyNameOfATableSurvivesPacking() {
         List<String> names = List.of("a\n\0b", "x".repeat(96), "\uD83D\uDE00");
-        CachedBackup backup = CachedBackup.of(
-                ENTRY.withTables(names.stream().map(TableName::new).toList()), Optional.empty());
-        assertThat(CachedBackup.unpack(backup.tables())).isEqualTo(names);
+        String packed = CachedBackup.pack(names.stream().map(TableName::new).toList());
+        assertThat(CachedBackup.unpack(packed)).isEqualTo(names);
     }
 }

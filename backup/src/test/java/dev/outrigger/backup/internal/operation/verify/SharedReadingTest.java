@@ -439,7 +439,7 @@ class SharedReadingTest {
     }
 
     private List<Outcome> outcomes(String id) throws IOException {
-        return repository().verifications().of(new BackupId(id)).stream()
+        return repository().verifications().of(new BackupId(id)).results().stream()
                 .map(VerificationName::outcome)
                 .toList();
     }

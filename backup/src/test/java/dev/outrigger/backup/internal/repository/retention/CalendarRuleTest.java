@@ -161,7 +161,8 @@ class CalendarRuleTest {
                 assertThat(kept(policy, left).keySet())
                         .as("second run, seed %d", seed)
                         .containsAll(left.stream()
-                                .filter(backup -> clocksAreRight || !backup.partial())
+                                .filter(backup ->
+                                        clocksAreRight || !backup.contents().isPartial())
                                 .map(WriterBackup::sequence)
                                 .toList());
             }

@@ -1,8 +1,15 @@
 package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
@@ -15,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Backups with dates, and what a policy keeps of them. */
 final class DatedBackups {
@@ -35,22 +43,38 @@ final class DatedBackups {
                 .toList();
         boolean damaged = traits.contains("!");
         boolean suspect = traits.contains("~");
+        Optional<RuleName> rule = traits.contains("?") ? Optional.empty() : Optional.of(TestLocation.RULE);
         return new WriterBackup(
-                new BackupId("b" + sequence),
-                sequence,
-                traits.contains("?") ? Optional.empty() : Optional.of(TestLocation.RULE),
-                0,
-                tables,
-                damaged ? Optional.of(Outcome.DAMAGED) : Optional.empty(),
+                contents(sequence, requested, rule, tables, traits.contains("%")),
+                checks(sequence, false, damaged),
                 suspect ? Optional.empty() : Optional.of(damaged ? Set.copyOf(tables) : Set.of()),
-                Optional.empty(),
-                Optional.empty(),
                 suspect,
-                false,
-                traits.contains("%"),
-                new BackupTimes(requested, Optional.of(stored)),
+                Optional.of(stored),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Ownership.Standing.OWN);
+    }
+
+    static BackupContents contents(
+            long sequence, Instant requested, Optional<RuleName> rule, List<TableName> tables, boolean isPartial) {
+        return new BackupContents(
+                new BackupId("b" + sequence),
+                requested,
+                Optional.of(new BackupOrigin(new WriterName(TestLocation.NODE), sequence, rule)),
+                TestLocation.PRODUCT,
+                tables,
+                isPartial,
+                Recipients.NONE,
+                0,
+                Optional.empty());
+    }
+
+    static VerificationHistory checks(long sequence, boolean passed, boolean damaged) {
+        return new VerificationHistory(Stream.of(Outcome.VERIFIED, Outcome.DAMAGED)
+                .filter(outcome -> outcome.isFine() ? passed : damaged)
+                .map(outcome -> new VerificationName(new BackupId("b" + sequence), outcome, Instant.EPOCH, "0"))
+                .toList());
     }
 
     /** Returns the reasons of the backups that stay, by their sequence numbers. */

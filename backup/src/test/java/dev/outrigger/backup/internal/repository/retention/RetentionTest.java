@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
 import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
@@ -54,9 +53,6 @@ class RetentionTest {
             Optional<RuleName> rule = word.contains("?")
                     ? Optional.empty()
                     : Optional.of(word.contains("#") ? new RuleName("other") : RULE);
-            Optional<Outcome> verification = word.contains("!")
-                    ? Optional.of(Outcome.DAMAGED)
-                    : word.contains("+") ? Optional.of(Outcome.VERIFIED) : Optional.empty();
             String damaged = word.contains("!") ? word.substring(word.indexOf('!') + 1) : "";
             List<TableName> tables = word.replaceAll("!.*", "")
                     .chars()
@@ -64,22 +60,16 @@ class RetentionTest {
                     .mapToObj(table -> new TableName(Character.toString(table)))
                     .toList();
             backups.add(new WriterBackup(
-                    new BackupId("b" + sequence),
-                    sequence,
-                    rule,
-                    0,
-                    tables,
-                    verification,
+                    DatedBackups.contents(sequence, Instant.EPOCH, rule, tables, false),
+                    DatedBackups.checks(sequence, word.contains("+"), word.contains("!")),
                     damaged.startsWith("*") ? Optional.empty() : Optional.of(damagedTables(word, damaged, tables)),
+                    false,
+                    Optional.empty(),
                     LongStream.rangeClosed(sequence, words.size())
                             .filter(last -> words.get((int) last - 1).endsWith(";"))
                             .boxed()
                             .findFirst(),
                     Optional.empty(),
-                    false,
-                    word.contains("+"),
-                    false,
-                    new BackupTimes(Instant.EPOCH, Optional.empty()),
                     Optional.empty(),
                     Ownership.Standing.OWN));
         }
@@ -184,9 +174,9 @@ class RetentionTest {
                 assertThat(newest(left, table, backup -> backup.isGood(table)))
                         .as("good copy of %s, seed %d", table, seed)
                         .isEqualTo(newest(backups, table, backup -> backup.isGood(table)));
-                assertThat(newest(left, table, WriterBackup::isVerified))
+                assertThat(newest(left, table, each -> each.checks().isVerified()))
                         .as("verified copy of %s, seed %d", table, seed)
-                        .isEqualTo(newest(backups, table, WriterBackup::isVerified));
+                        .isEqualTo(newest(backups, table, each -> each.checks().isVerified()));
                 assertThat(newest(left, table, backup -> true)).isPresent();
             }
             assertOnlyOldBackupsOfTheRule(rule, backups, deletable);

@@ -407,7 +407,10 @@ class SeriesTest {
             verifier().verify(new BackupId("b1"));
         }
 
-        assertThat(location.repository(location.store).verifications().of(new BackupId("b2")))
+        assertThat(location.repository(location.store)
+                        .verifications()
+                        .of(new BackupId("b2"))
+                        .results())
                 .extracting(VerificationName::outcome)
                 .containsExactly(VerificationName.Outcome.DAMAGED);
     }
@@ -429,8 +432,9 @@ class SeriesTest {
 
         assertThat(verified.stored()).isFalse();
         assertThat(List.of("b1", "b3"))
-                .allSatisfy(id ->
-                        assertThat(full.verifications().of(new BackupId(id))).hasSize(1));
+                .allSatisfy(id -> assertThat(
+                                full.verifications().of(new BackupId(id)).results())
+                        .hasSize(1));
     }
 
     @Test
