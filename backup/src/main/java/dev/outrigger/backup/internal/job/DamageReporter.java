@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
@@ -12,6 +13,7 @@ import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.Map;
@@ -35,24 +37,24 @@ public final class DamageReporter implements DamageListener {
         this.metrics = metrics;
     }
 
-    /** Several shards fail at once. One after the other, the later ones find their damage stored. */
+    /** Handles one report at a time, so that shards which fail together do not store the same damage twice. */
     @Override
-    public void damaged(Location location, BackupId backup, BackupFile file, String reason) {
+    public void damaged(Location location, BackupId backup, BackupFile file, Damage damage) {
         StoreWatch.current().call(() -> {
             synchronized (locks.computeIfAbsent(location, any -> new Object())) {
-                store(location, backup, file, reason);
+                store(location, backup, file.name(), damage);
                 return true;
             }
         });
     }
 
-    private void store(Location location, BackupId backup, BackupFile file, String reason) {
+    private void store(Location location, BackupId backup, ObjectName file, Damage damage) {
         try (BackupRepository repository = repositories.open(location)) {
             new BackupVerifier(context, repository, JobControl.NONE)
-                    .recordDamage(backup, file.name(), reason)
+                    .recordDamage(backup, file, damage)
                     .forEach(metrics.at(location)::recordDamage);
         } catch (IOException | RejectedRequestException | RuntimeException e) {
-            LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file.name(), reason, e);
+            LOG.warn("Backup {}: file {} is damaged, which could not be stored: {}", backup, file, damage.reason(), e);
         }
     }
 }

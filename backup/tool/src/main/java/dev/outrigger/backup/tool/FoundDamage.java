@@ -1,16 +1,14 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +19,7 @@ final class FoundDamage {
     private final Set<PieceName> pieces = ConcurrentHashMap.newKeySet();
 
     void add(DamagedFile file) {
-        Piece.namedBy(file.reason()).ifPresent(pieces::add);
+        file.damage().piece().ifPresent(pieces::add);
     }
 
     boolean isIn(SeriesId series) {
@@ -30,19 +28,13 @@ final class FoundDamage {
 
     /** Tells whether an incremental backup uses one of the pieces, or has a damaged list. Reads only the lists. */
     boolean affects(BackupRepository repository, Manifest backup) throws IOException {
-        PieceStore.Check check = piece -> pieces.contains(piece.name()) ? Optional.of("damaged") : Optional.empty();
-        try {
-            for (ManifestTable table : backup.completedTables()) {
-                for (ManifestShard shard : table.shards()) {
-                    if (repository.pieces().findDamage(shard, check).isPresent()) {
-                        return true;
-                    }
-                }
+        PieceStore.Check check =
+                piece -> Optional.of(piece.name()).filter(pieces::contains).map(Damage::differs);
+        for (ManifestShard shard : backup.shards().toList()) {
+            if (repository.pieces().findDamage(shard, check).isPresent()) {
+                return true;
             }
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
         }
+        return false;
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -10,7 +11,6 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
@@ -40,12 +40,11 @@ final class SharedDamage {
     private final PieceStore pieces;
     private final Series series;
 
-    /** The reasons, by the damaged pieces. */
-    private final Map<PieceName, String> reasons = new HashMap<>();
+    private final Map<PieceName, Damage> byPiece = new HashMap<>();
 
     private final Set<RunId> runs = new HashSet<>();
 
-    /** Present if all lists are held against a listing. */
+    /** Present if the search also compares all piece lists with a listing of the pieces. */
     private Optional<PieceStore.Check> listing = Optional.empty();
 
     SharedDamage(BackupRepository repository, SeriesId series) throws IOException {
@@ -54,16 +53,16 @@ final class SharedDamage {
         this.series = new Series(repository, series);
     }
 
-    /** Adds the piece that the reason of a finding names, if it names one. */
-    void add(String reason) {
-        Piece.namedBy(reason).ifPresent(piece -> {
-            reasons.put(piece, reason);
+    /** Adds damage if it is that of a piece. Backups share no other files. */
+    void add(Damage damage) {
+        damage.piece().ifPresent(piece -> {
+            byPiece.put(piece, damage);
             runs.add(piece.run());
         });
     }
 
     Set<PieceName> pieces() {
-        return reasons.keySet();
+        return byPiece.keySet();
     }
 
     /** Adds all lists and pieces that are missing. What has removed one file has mostly removed others, and a job stops at the first. */
@@ -79,11 +78,11 @@ final class SharedDamage {
 
     /**
      * Reads the rest of each damaged shard. A reader stops at the first damaged piece, and other backups may share only later ones: the very
-     * first has the time of its backup.
+     * first piece contains the time of its backup, so no other backup has it.
      */
     void addHidden(Manifest damaged, List<DamagedFile> findings, TransferControl reading) throws IOException {
         PieceStore.Check collect = piece -> {
-            if (reasons.size() < MAX_PIECES && !reasons.containsKey(piece.name())) {
+            if (byPiece.size() < MAX_PIECES && !byPiece.containsKey(piece.name())) {
                 try {
                     pieces.findDamage(piece, reading).ifPresent(this::add);
                 } catch (FailedReadException e) {
@@ -93,10 +92,10 @@ final class SharedDamage {
             return Optional.empty();
         };
         Set<ObjectName> lists = findings.stream()
-                .filter(finding -> Piece.namedBy(finding.reason()).isPresent())
+                .filter(finding -> finding.damage().piece().isPresent())
                 .map(DamagedFile::file)
                 .collect(Collectors.toSet());
-        for (ManifestShard shard : shardsOf(damaged)) {
+        for (ManifestShard shard : damaged.shards().toList()) {
             try {
                 if (lists.contains(shard.file().name())) {
                     findDamage(damaged, shard, collect);
@@ -110,7 +109,7 @@ final class SharedDamage {
     /** Returns a result for each affected backup, unless its stored results have that damage. */
     List<VerificationResult> unrecorded(WriterName writer, JobControl control) throws IOException {
         List<VerificationResult> results = new ArrayList<>();
-        if (listing.isEmpty() && reasons.isEmpty()) {
+        if (listing.isEmpty() && byPiece.isEmpty()) {
             return results;
         }
         series.searchBackups(writer, backup -> {
@@ -120,7 +119,7 @@ final class SharedDamage {
             if (!found.isEmpty()
                     && !repository.verifications().cover(backup.id(), found)
                     && repository.manifests().state(backup.id()).mayExist()) {
-                // A wrong hash needs no key to be found, and none to be found gone.
+                // This damage was found without a key, so a node without one may also clear it.
                 VerificationResult result = VerificationResult.of(backup.id(), backup.token(), found.size(), found);
                 results.add(backup.recipients().encrypt() ? result.ofStoredBytes() : result);
             }
@@ -128,14 +127,8 @@ final class SharedDamage {
         return results;
     }
 
-    private static List<ManifestShard> shardsOf(Manifest backup) {
-        return backup.tables().stream()
-                .flatMap(table -> table.shards().stream())
-                .toList();
-    }
-
     private List<DamagedFile> findingsOf(Manifest backup) throws IOException {
-        List<ManifestShard> suspects = shardsOf(backup).stream()
+        List<ManifestShard> suspects = backup.shards()
                 .filter(shard -> listing.isPresent()
                         || !Collections.disjoint(
                                 runs, shard.pieces().orElseThrow().runs()))
@@ -151,21 +144,18 @@ final class SharedDamage {
 
     private Optional<DamagedFile> findingOf(Manifest backup, ManifestShard shard) throws IOException {
         return findDamage(backup, shard, this::knownDamage)
-                .map(reason -> DamagedFile.of(shard.file().name(), reason).withShardName(shard.name()));
+                .map(damage -> new DamagedFile(shard.file().name(), shard.name(), damage));
     }
 
-    private Optional<String> knownDamage(Piece piece) throws IOException, InterruptedException {
-        Optional<String> reason = Optional.ofNullable(reasons.get(piece.name()));
-        return reason.isPresent() || listing.isEmpty() ? reason : listing.get().findDamage(piece);
+    private Optional<Damage> knownDamage(Piece piece) throws IOException, InterruptedException {
+        Optional<Damage> damage = Optional.ofNullable(byPiece.get(piece.name()));
+        return damage.isPresent() || listing.isEmpty() ? damage : listing.get().findDamage(piece);
     }
 
-    private Optional<String> findDamage(Manifest backup, ManifestShard shard, PieceStore.Check check)
+    private Optional<Damage> findDamage(Manifest backup, ManifestShard shard, PieceStore.Check check)
             throws IOException {
         try {
             return pieces.findDamage(shard, check);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
         } catch (FailedReadException e) {
             return Optional.of(doubt(e, backup).orElseThrow(() -> e));
         } catch (StoreException e) {
@@ -176,7 +166,7 @@ final class SharedDamage {
         }
     }
 
-    private Optional<String> doubt(FailedReadException failure, Manifest backup) throws IOException {
-        return repository.isDoubt(failure, backup.id()) ? Optional.of(failure.reason()) : Optional.empty();
+    private Optional<Damage> doubt(FailedReadException failure, Manifest backup) throws IOException {
+        return repository.isDoubt(failure, backup.id()) ? Optional.of(failure.damage()) : Optional.empty();
     }
 }

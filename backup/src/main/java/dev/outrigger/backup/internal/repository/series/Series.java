@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.series;
 
+import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ListedManifests;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceList;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
@@ -22,7 +22,6 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class Series {
     }
 
     /** A shard that cannot be restored, and why. */
-    public record Damage(ManifestShard shard, String reason) {}
+    public record DamagedShard(ManifestShard shard, Damage damage) {}
 
     Set<SeriesFile.Member> members() throws IOException {
         return pieces.members(List.of(id));
@@ -74,7 +73,12 @@ public final class Series {
                 ids.add(entry.id());
             }
         }
-        visit(ids, repository.manifests(), visitor);
+        for (BackupId member : ids) {
+            Optional<Manifest> backup = backup(repository.manifests(), member);
+            if (backup.isPresent()) {
+                visitor.visit(backup.get());
+            }
+        }
     }
 
     private boolean isOfSeries(BackupId backup) throws IOException {
@@ -89,26 +93,13 @@ public final class Series {
         }
     }
 
-    private void visit(Collection<BackupId> ids, StoredManifests manifests, Visitor visitor) throws IOException {
-        for (BackupId member : ids) {
-            Optional<Manifest> backup = backup(manifests, member);
-            if (backup.isPresent()) {
-                visitor.visit(backup.get());
-            }
-        }
-    }
-
     private boolean isOwnBackup(Manifest found) {
         return found.status().isBackup() && found.series().equals(Optional.of(id));
     }
 
     /** Returns the manifest of a member, if it is a backup of this series and can be read. */
     Optional<Manifest> backup(StoredManifests manifests, BackupId member) throws IOException {
-        try {
-            return manifests.readOrMalformed(member).filter(this::isOwnBackup);
-        } catch (BadManifestException e) {
-            return Optional.empty(); // The list of backups shows it as corrupt.
-        }
+        return manifests.readableBackup(member).filter(this::isOwnBackup);
     }
 
     /**
@@ -137,23 +128,21 @@ public final class Series {
      * Finds a shard whose list is damaged, or names a piece that is missing or has another length. Reads the lists and one listing, since a
      * request for each piece would take minutes. Of more than half a million pieces, only a part is checked.
      */
-    public Optional<Damage> findMissing(List<ManifestShard> shards) throws IOException {
+    public Optional<DamagedShard> findMissing(List<ManifestShard> shards) throws IOException {
         PieceStore.Check check = checkByListing();
         return repository.requests().atMost(PieceList.MAX_OPEN).map(shards, shard -> findDamage(shard, check)).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private Optional<Damage> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
-        try {
-            return pieces.findDamage(shard, check).map(reason -> new Damage(shard, reason));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
-        }
+    private Optional<DamagedShard> findDamage(ManifestShard shard, PieceStore.Check check) throws IOException {
+        return pieces.findDamage(shard, check).map(damage -> new DamagedShard(shard, damage));
     }
 
-    /** Lists the pieces, and returns a check for those that are missing or have another length. */
+    /**
+     * Lists the pieces, and returns a check for those that are missing or have another length. Unlike the exact {@code PieceListing} of a
+     * writer, it needs no disk and ignores versions, which change when a location is copied. It may overlook damage.
+     */
     public PieceStore.Check checkByListing() throws IOException {
         ApproximateSet listed = new ApproximateSet(id.hashCode());
         pieces.forEach(List.of(id), (name, bytes) -> listed.add(name + " " + bytes));

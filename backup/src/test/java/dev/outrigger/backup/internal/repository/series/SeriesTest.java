@@ -402,12 +402,15 @@ class SeriesTest {
 
         if (foundByRestore) {
             DamagedFile first = location.verify("b1").findings().get(1);
-            verifier().recordDamage(new BackupId("b1"), first.file(), first.reason());
+            verifier().recordDamage(new BackupId("b1"), first.file(), first.damage());
         } else {
             verifier().verify(new BackupId("b1"));
         }
 
-        assertThat(location.repository(location.store).verifications().of(new BackupId("b2")))
+        assertThat(location.repository(location.store)
+                        .verifications()
+                        .of(new BackupId("b2"))
+                        .results())
                 .extracting(VerificationName::outcome)
                 .containsExactly(VerificationName.Outcome.DAMAGED);
     }
@@ -429,8 +432,9 @@ class SeriesTest {
 
         assertThat(verified.stored()).isFalse();
         assertThat(List.of("b1", "b3"))
-                .allSatisfy(id ->
-                        assertThat(full.verifications().of(new BackupId(id))).hasSize(1));
+                .allSatisfy(id -> assertThat(
+                                full.verifications().of(new BackupId(id)).results())
+                        .hasSize(1));
     }
 
     @Test
