@@ -9,6 +9,7 @@ import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

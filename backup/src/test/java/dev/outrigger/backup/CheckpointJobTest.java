@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.http.Method;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

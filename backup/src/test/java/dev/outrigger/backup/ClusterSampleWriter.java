@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.Releases;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

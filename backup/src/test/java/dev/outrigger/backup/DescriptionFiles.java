@@ -2,6 +2,7 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,6 +22,8 @@ import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.ops.health.RunFile;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;

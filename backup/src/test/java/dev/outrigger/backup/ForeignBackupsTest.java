@@ -11,6 +11,7 @@ import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

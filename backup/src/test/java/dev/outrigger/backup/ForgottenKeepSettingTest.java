@@ -14,6 +14,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.testing.TestFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

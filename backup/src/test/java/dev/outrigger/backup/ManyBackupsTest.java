@@ -27,6 +27,7 @@ import dev.outrigger.backup.store.file.TestDirectoryStore;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.StressRun;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

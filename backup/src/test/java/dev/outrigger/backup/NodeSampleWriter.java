@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ReleasedSample;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -17,6 +17,8 @@ import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

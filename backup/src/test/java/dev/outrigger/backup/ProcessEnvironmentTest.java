@@ -18,6 +18,7 @@ import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.StressRun;
 import dev.outrigger.testing.Timeouts;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.ReleasedSample;
+import dev.outrigger.testing.TestFiles;
 import dev.outrigger.testing.TestModes;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,8 @@ import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.TestFiles;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

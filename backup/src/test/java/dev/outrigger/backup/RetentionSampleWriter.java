@@ -22,6 +22,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.ReleasedSample;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

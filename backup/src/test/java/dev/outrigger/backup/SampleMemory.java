@@ -5,6 +5,8 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.ManualClock;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -12,6 +12,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,6 +22,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

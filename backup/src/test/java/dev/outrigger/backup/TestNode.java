@@ -14,6 +14,7 @@ import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

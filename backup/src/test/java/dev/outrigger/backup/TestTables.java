@@ -12,6 +12,7 @@ import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.testing.Systems;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;

@@ -17,6 +17,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.ops.internal.LibraryRegistrar;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.outrigger.ops;
 
-import dev.outrigger.health.internal.ManualClock;
+import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.outrigger.secrets;
 
-import dev.outrigger.health.internal.ManualClock;
+import dev.outrigger.testing.ManualClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

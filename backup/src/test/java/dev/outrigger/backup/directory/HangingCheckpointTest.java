@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.outrigger.backup.TestFiles;
-import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.outrigger.backup.directory;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.ReleasedSample;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package dev.outrigger.backup.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
@@ -11,6 +10,7 @@ import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.TestFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.MemoryPlanStore;
-import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -19,6 +18,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

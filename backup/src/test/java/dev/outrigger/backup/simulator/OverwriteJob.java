@@ -2,7 +2,6 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.StepListener;
-import dev.outrigger.backup.TestFiles;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.operation.restore.DryRun;
@@ -24,6 +23,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -12,6 +12,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.task.Task;
+import dev.outrigger.testing.ManualClock;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.util.List;

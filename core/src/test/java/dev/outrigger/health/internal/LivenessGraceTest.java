@@ -10,6 +10,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.internal.Pauses.Job;
 import dev.outrigger.health.internal.Pauses.Pause;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

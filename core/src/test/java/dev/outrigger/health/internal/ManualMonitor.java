@@ -1,5 +1,6 @@
 package dev.outrigger.health.internal;
 
+import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 
 /** A monitor whose clock, threads and ticks a test controls. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

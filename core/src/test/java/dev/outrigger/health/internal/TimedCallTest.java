@@ -3,6 +3,7 @@ package dev.outrigger.health.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ManualClock;
 import org.junit.jupiter.api.Test;
 
 class TimedCallTest {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.health.internal.ManualClock;
 import dev.outrigger.health.internal.ManualExecutor;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.AsyncResponse;
@@ -14,6 +13,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.ManualScheduler;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

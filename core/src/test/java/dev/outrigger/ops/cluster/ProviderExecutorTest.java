@@ -3,11 +3,11 @@ package dev.outrigger.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.cluster.internal.CallTracker;
-import dev.outrigger.health.internal.ManualClock;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.ops.ManualLaneExecutor;
 import dev.outrigger.ops.ManualScheduler;
+import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.health.internal.ManualClock;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.HeaderField;
@@ -25,6 +24,7 @@ import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.ManualScheduler;
+import dev.outrigger.testing.ManualClock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.outrigger.ops.scrape;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.health.internal.ManualClock;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Response;
@@ -12,6 +11,7 @@ import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.collect.CollectionRun;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.ManualScheduler;
+import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.outrigger.backup.TmpfsMount;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.ObjectName;
@@ -13,6 +12,7 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.testing.StressRun;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

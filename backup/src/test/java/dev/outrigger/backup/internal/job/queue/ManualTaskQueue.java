@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.backup.ManualClock;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

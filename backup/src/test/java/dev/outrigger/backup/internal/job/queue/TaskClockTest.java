@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.ManualClock;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
+import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

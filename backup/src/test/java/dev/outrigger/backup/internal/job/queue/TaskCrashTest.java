@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.backup.ManualClock;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskLeaseLostException;
@@ -12,6 +11,7 @@ import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.testing.ManualClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.BackupsBuilder;
-import dev.outrigger.backup.ManualClock;
 import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
@@ -13,6 +12,7 @@ import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

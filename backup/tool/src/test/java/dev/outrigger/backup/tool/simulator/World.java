@@ -1,6 +1,5 @@
 package dev.outrigger.backup.tool.simulator;
 
-import dev.outrigger.backup.ManualClock;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -8,6 +7,7 @@ import dev.outrigger.backup.tool.Run;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static dev.outrigger.backup.TestRepository.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
-import dev.outrigger.backup.ManualClock;
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.TestTables;
@@ -24,6 +23,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.outrigger.health.internal;
+package dev.outrigger.testing;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -6,19 +6,14 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** A clock that a test advances. */
-public final class ManualClock implements LongSupplier, InstantSource {
+/** A wall clock and a monotonic clock that a test advances. */
+public final class ManualClock implements InstantSource, LongSupplier {
 
     private static final Instant START = Instant.parse("2026-11-21T12:00:00Z");
 
     private final AtomicLong nanos = new AtomicLong();
     private volatile Duration offset = Duration.ZERO;
     private volatile boolean failing;
-
-    @Override
-    public long getAsLong() {
-        return nanos.get();
-    }
 
     @Override
     public Instant instant() {
@@ -28,17 +23,23 @@ public final class ManualClock implements LongSupplier, InstantSource {
         return START.plusNanos(nanos.get()).plus(offset);
     }
 
+    @Override
+    public long getAsLong() {
+        return nanos.get();
+    }
+
     /** Sets whether reading the wall clock fails, and with it whatever needs it. */
     public void setFailing(boolean nextFailing) {
         failing = nextFailing;
     }
 
-    /** Changes the wall clock only, as if somebody had set it. */
-    public void jump(Duration by) {
-        offset = offset.plus(by);
+    /** Advances both clocks. */
+    public void advance(Duration duration) {
+        nanos.addAndGet(duration.toNanos());
     }
 
-    public void advance(Duration by) {
-        nanos.addAndGet(by.toNanos());
+    /** Changes the wall clock only, as if somebody had set it. */
+    public void jump(Duration duration) {
+        offset = offset.plus(duration);
     }
 }

@@ -1,8 +1,7 @@
-package dev.outrigger.backup;
+package dev.outrigger.testing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +31,13 @@ public final class TestFiles {
     }
 
     /** Replaces a file atomically. */
-    static void replace(Path file, String content) throws IOException {
+    public static void replace(Path file, String content) throws IOException {
         Path other = file.resolveSibling(file.getFileName() + ".new");
         write(other, content);
         Files.move(other, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    static List<Path> list(Path directory) throws IOException {
+    public static List<Path> list(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return List.of();
         }
@@ -68,7 +67,7 @@ public final class TestFiles {
         return 1024 * Long.parseLong(output.substring(0, output.indexOf('\t')));
     }
 
-    static void link(Path from, Path to) throws IOException {
+    public static void link(Path from, Path to) throws IOException {
         for (String file : contents(from).keySet()) {
             Files.createDirectories(to.resolve(file).getParent());
             Files.createLink(to.resolve(file), from.resolve(file));

@@ -1,4 +1,4 @@
-package dev.outrigger.backup;
+package dev.outrigger.testing;
 
 import java.io.IOException;
 import java.nio.file.Files;
