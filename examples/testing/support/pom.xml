@@ -15,7 +15,7 @@
     <artifactId>outrigger-test-support</artifactId>
 
     <name>Outrigger Test Support</name>
-    <description>What the tests of several modules share: timeouts, seeds, ports and external programs</description>
+    <description>What the tests of several modules share: clocks, captured logs, clients, ports and external programs</description>
 
     <dependencies>
         <dependency>
@@ -41,6 +41,12 @@
         <dependency>
             <groupId>org.apache.commons</groupId>
             <artifactId>commons-compress</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <!-- Only for LogCapture. Hosts keep their own logging library. -->
+        <dependency>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
             <optional>true</optional>
         </dependency>
     </dependencies>

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,7 +137,7 @@ class BackupOverviewTest {
 
     @Test
     void aLocationThatFailsIsLoggedOnceUntilItAnswers() {
-        LogCapture log = LogCapture.at(Level.WARN);
+        LogCapture log = LogCapture.of("outrigger.backup", Level.WARN);
         try (log) {
             for (int outage = 0; outage < 2; outage++) {
                 node.store("s3://bucket").setHook(StoreHooks.failingAlways());

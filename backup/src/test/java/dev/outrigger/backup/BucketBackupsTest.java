@@ -18,6 +18,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;

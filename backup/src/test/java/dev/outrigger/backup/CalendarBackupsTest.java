@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.task.TaskRequest;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -193,7 +194,7 @@ class CalendarBackupsTest {
         host.setClock(ofDays(365).plusHours(14));
         assertThat(host.backups()).hasSize(1);
 
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             host.setClock(ofDays(-365).plusHours(5));
             assertThat(log.events())
                     .anyMatch(event -> event.getFormattedMessage().contains("a clock is or was wrong"));

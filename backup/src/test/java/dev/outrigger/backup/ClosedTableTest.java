@@ -14,6 +14,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class ClosedTableTest {
         unopenable.add("one");
         String cause = "A backup has closed table orders";
 
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             assertThat(backUp("b1")).contains(cause).doesNotContain("port in use");
             assertThat(log.events())
                     .anyMatch(event -> event.getFormattedMessage().contains(cause));

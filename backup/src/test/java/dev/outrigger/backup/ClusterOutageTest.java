@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -146,7 +147,7 @@ class ClusterOutageTest {
     void aRestoreWaitsForTheStoreOfAMemberUntilMaxWait() throws Exception {
         node("n3").store.setHook(silent(""));
         String job;
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             job = restore();
 
             assertThat(awaitWaiting(job).string("last_error"))

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.backup.internal.repository.context.Outages;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -162,7 +163,7 @@ class ClusterShortOutageTest {
     void aRestoreNamesTheMemberThatWaitsAndThatMemberDoesNotBeginAgain() {
         n1.post("/backup", backupRequest("b1"));
         Outage outage = outage(n2, Operation.READ);
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             String job = jobIdOf(n1.post("/restore", backupRequest("b1", "\"restore_mode\":\"overwrite\"")));
             advanceUntil(
                     job,

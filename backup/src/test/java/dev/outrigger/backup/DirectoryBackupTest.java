@@ -21,6 +21,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.ops.health.RunFile;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;
 import dev.outrigger.testing.TmpfsMount;
@@ -379,7 +380,7 @@ class DirectoryBackupTest {
     void theLogNamesABackupThatHasEnded() throws Exception {
         write("orders/file", "1");
         start(settings());
-        LogCapture log = LogCapture.at(Level.INFO);
+        LogCapture log = LogCapture.of("outrigger.backup", Level.INFO);
         try (log) {
             backUp("b1");
         }

@@ -28,6 +28,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.secrets.SecretValue;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.TestFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -178,7 +179,7 @@ class EncryptedBackupsTest {
     @Test
     void aKeyCanComeAndGoWithoutARestartAndIsNeverShown() throws Exception {
         AtomicReference<String> file = new AtomicReference<>();
-        try (LogCapture log = LogCapture.at(Level.DEBUG)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.DEBUG)) {
             start(builder -> encryptingTo(ONLINE).apply(builder).decryptWith(() -> {
                 if (file.get() == null) {
                     throw new IllegalStateException("cannot parse " + ONLINE.identity());

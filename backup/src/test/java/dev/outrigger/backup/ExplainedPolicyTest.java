@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +39,7 @@ class ExplainedPolicyTest {
 
     @Test
     void aStarForTheMinuteRunsButIsExplainedInTheLogAndTheList() throws Exception {
-        try (LogCapture log = LogCapture.at(Level.INFO)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.INFO)) {
             host.start("at=* */6 * * *", "keep-last=28");
 
             String warning = "The schedule '* */6 * * *' (backup-at) runs 60 times in each hour that it names."
@@ -79,7 +80,7 @@ class ExplainedPolicyTest {
     void aMissedRunIsNotLoggedAsANextTime() throws Exception {
         host.start("at=02:00");
         host.stopFor(ofDays(3));
-        try (LogCapture log = LogCapture.at(Level.INFO)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.INFO)) {
             host.start("at=02:00");
 
             assertThat(log.events())

@@ -26,6 +26,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -268,7 +269,7 @@ class IncrementalBackupsTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     void openWarnsUnlessMoreBackupsAreKeptThanASeriesHas(int kept) throws Exception {
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             node.install(new TestSidecar(), builder -> builder.policy(POLICY.keepLast(kept)));
 
             assertThat(log.events())
@@ -281,7 +282,7 @@ class IncrementalBackupsTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void openWarnsUnlessThePeriodsReachBeyondASeries(int months) throws Exception {
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             node.install(
                     new TestSidecar(),
                     builder ->

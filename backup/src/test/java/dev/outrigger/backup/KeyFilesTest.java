@@ -17,6 +17,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -65,7 +66,7 @@ class KeyFilesTest {
     @Test
     void aKeyOfAnotherTypeCostsNoOtherKey() throws Exception {
         Files.writeString(file, POST_QUANTUM + "\n" + ONLINE.identity());
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             startWith(IDENTITY, file);
             node.backUp("b1");
 
@@ -221,7 +222,7 @@ class KeyFilesTest {
     @Test
     void theRecipientsInPlaceOfTheSigningKeyAreWarnedOf() throws Exception {
         Files.writeString(file, OTHER.recipient() + "\n");
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             startWith(SIGNING, file);
             assertThat(log.events())
                     .anyMatch(event -> event.getFormattedMessage().contains("only public keys"));

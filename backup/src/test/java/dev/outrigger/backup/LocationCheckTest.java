@@ -13,6 +13,7 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Method;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class LocationCheckTest {
     void aRefusedConnectionHasItsRemedyOnceAndIsLeftToTheLogOfTheCheck() throws Exception {
         start(builder -> builder);
         awaitHealthy();
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             node.store(ROOT).setHook(new Hook() {
                 @Override
                 public void before(Operation operation, String name) throws IOException {

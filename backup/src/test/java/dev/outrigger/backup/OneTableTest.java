@@ -16,6 +16,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;
 import dev.outrigger.testing.TmpfsMount;
@@ -198,7 +199,7 @@ class OneTableTest {
     void aMountPointIsReportedAtTheStartAndItsBackupIsRestoredAfterTheRemedy() throws Exception {
         try (TmpfsMount disk = TmpfsMount.mount(data, "size=64m");
                 AutoCloseable node = this::stop;
-                LogCapture log = LogCapture.at(Level.WARN)) {
+                LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             assumeTrue(disk.isMounted(), "this process may not mount a file system");
             write("one");
             TestFiles.write(data.resolve("lost+found/#12"), "found");

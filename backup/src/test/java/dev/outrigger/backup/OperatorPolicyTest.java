@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,7 +111,7 @@ class OperatorPolicyTest {
 
     @Test
     void theyChangeAPolicyThatIsAddedLaterAndTheStartLogsTheResult() throws Exception {
-        try (LogCapture log = LogCapture.at(Level.INFO)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.INFO)) {
             host.start(builder -> builder.settings(settings("at=02:00", "random-delay=0", "keep-daily=7"))
                     .policy(OF_HOST));
 

@@ -14,6 +14,7 @@ import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class RestoreRehearsalTest {
     private TestNode node;
     private final CountDownLatch release = new CountDownLatch(1);
     private final AtomicBoolean busy = new AtomicBoolean();
-    private final LogCapture log = LogCapture.at(Level.INFO);
+    private final LogCapture log = LogCapture.of("outrigger.backup", Level.INFO);
 
     @BeforeEach
     void open() throws IOException {

@@ -16,6 +16,7 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +88,7 @@ class ShortOutageTest {
 
     @Test
     void aJobSaysOnceThatItWaitsAndThenContinuesItsAttempt() throws Exception {
-        try (LogCapture log = LogCapture.at(Level.WARN)) {
+        try (LogCapture log = LogCapture.of("outrigger.backup", Level.WARN)) {
             String job = waitingBackup();
             assertThat(node.job(job).object("progress").string("phase")).isEqualTo("waits for the store; table orders");
             node.clock.advance(Duration.ofMinutes(5));

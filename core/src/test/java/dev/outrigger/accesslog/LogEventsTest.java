@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.log.Log;
-import dev.outrigger.log.LogCapture;
 import dev.outrigger.log.LogQueue;
 import dev.outrigger.ops.AuditLog;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.Timeouts;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.Timeouts;
 import java.io.EOFException;
 import java.io.IOException;

@@ -3,13 +3,13 @@ package dev.outrigger.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.log.LogCapture;
 import dev.outrigger.metrics.ScrapedSeries.Message;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsRenderer;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
 import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.testing.LogCapture;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;

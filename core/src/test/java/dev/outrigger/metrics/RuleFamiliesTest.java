@@ -7,9 +7,9 @@ import static dev.outrigger.metrics.RuledMBeans.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.log.LogCapture;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.testing.LogCapture;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.management.ObjectName;

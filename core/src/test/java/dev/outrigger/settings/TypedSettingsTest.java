@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.log.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.io.StringReader;

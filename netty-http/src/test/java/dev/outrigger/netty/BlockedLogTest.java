@@ -11,7 +11,7 @@ import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.netty.internal.server.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.Timeouts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -12,7 +12,7 @@ import dev.outrigger.http.Access;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.netty.internal.server.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.netty.internal.server.LogCapture;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ReplicaLocation;
 import dev.outrigger.shard.ReplicaRole;
@@ -14,6 +13,7 @@ import dev.outrigger.shard.ReplicaVisitor;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
+import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -14,7 +14,7 @@ import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
-import dev.outrigger.netty.internal.server.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

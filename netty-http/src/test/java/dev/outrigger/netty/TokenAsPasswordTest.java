@@ -12,7 +12,7 @@ import dev.outrigger.http.Principal;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
-import dev.outrigger.netty.internal.server.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Base64;

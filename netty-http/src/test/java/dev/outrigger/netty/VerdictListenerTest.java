@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.netty.internal.server.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,7 +18,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 final class VerdictListenerTest {
 
@@ -88,24 +84,18 @@ final class VerdictListenerTest {
 
     @Test
     void aListenerThatThrowsIsCalledAgainAndLoggedOnce() {
-        Logger logger = (Logger) LoggerFactory.getLogger("outrigger.health");
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
-        logger.setLevel(Level.ERROR);
-        try (OpsSidecar sidecar = start(verdict -> {
-            seen.add(verdict);
-            throw new AssertionError("the host's listener");
-        })) {
+        LogCapture log = LogCapture.of("outrigger.health", Level.ERROR);
+        try (log;
+                OpsSidecar sidecar = start(verdict -> {
+                    seen.add(verdict);
+                    throw new AssertionError("the host's listener");
+                })) {
             await().until(() -> !seen.isEmpty());
             gate.close("restoring");
             await().until(() -> !last().isReady());
-        } finally {
-            logger.detachAppender(log);
-            logger.setLevel(null);
         }
         assertThat(seen).hasSizeGreaterThan(2);
-        assertThat(log.list).singleElement().asString().contains("The host's listener of the health verdict failed");
+        assertThat(log.lines()).singleElement().asString().contains("The host's listener of the health verdict failed");
     }
 
     /** The listener may end the process, and with it the thread that would log why. */

@@ -12,10 +12,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import dev.outrigger.backup.LogCapture;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -188,7 +188,7 @@ class SnapshotRulesTest {
 
     @Test
     void theLogSaysOnceWhyATableWasClosed() throws Exception {
-        LogCapture log = LogCapture.at(Level.INFO);
+        LogCapture log = LogCapture.of("outrigger.backup", Level.INFO);
         try (log;
                 DirectoryTables tables = locking().open()) {
             for (int i = 0; i < 2; i++) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.cluster.MemberStatus;
-import dev.outrigger.log.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.log.LogCapture;
 import dev.outrigger.metrics.BucketBounds;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
@@ -14,6 +13,7 @@ import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.SampleWriter;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.testing.LogCapture;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.log.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.log.LogCapture;
 import dev.outrigger.metrics.JmxRule;
 import dev.outrigger.metrics.JmxRules;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.metrics.MetricType;
+import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
-import dev.outrigger.backup.internal.job.queue.TaskLog;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class UnfinishedJobsTest {
 
     @RegisterExtension
-    final TaskLog log = new TaskLog(Level.INFO);
+    final LogCapture log = LogCapture.of("outrigger.task", Level.INFO);
 
     private final List<String> whileRunning = new ArrayList<>();
 

@@ -16,6 +16,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,7 +66,7 @@ class HostNamesTest {
         return new AdminClient(sidecar.address().getPort());
     }
 
-    private static List<String> warnings(CapturedLog log) {
+    private static List<String> warnings(LogCapture log) {
         return log.text()
                 .lines()
                 .filter(line -> line.startsWith("WARN outrigger.sidecar"))
@@ -76,7 +77,7 @@ class HostNamesTest {
     @ValueSource(strings = {"backup-latest", "backup-locations", "backup-replacement"})
     void theHostKeepsItsCheck(String name) {
         builder.install(backups).check(name, CheckOptions.readiness().nonCritical(), HostNamesTest::ofTheHost);
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 OpsSidecar sidecar = builder.start()) {
             AdminClient client = client(sidecar);
 
@@ -152,7 +153,7 @@ class HostNamesTest {
         } else {
             builder.route(HOSTS_GET).install(backups);
         }
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 OpsSidecar sidecar = builder.start()) {
             AdminClient client = client(sidecar);
 

@@ -13,6 +13,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.File;
 import java.io.IOException;
@@ -282,7 +283,7 @@ class LostVolumesTest {
             CompletableFuture<Void> unfinished;
             ReentrantLock stall = writeLock;
             stall.lock();
-            try (CapturedLog log = new CapturedLog()) {
+            try (LogCapture log = LogCapture.ofRoot()) {
                 unfinished = CompletableFuture.runAsync(() -> backUp(original, "b2", WITH_RULE));
                 await().until(stall::hasQueuedThreads);
                 loseVolume();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.secrets.SecretStoreException;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
@@ -107,7 +108,7 @@ class SecretsTest {
 
     @Test
     void noAnswerNoLogAndNoFileHoldsAValue() throws Exception {
-        try (CapturedLog log = new CapturedLog()) {
+        try (LogCapture log = LogCapture.ofRoot()) {
             try (Node node = new Node(options())) {
                 RunningNode running = node.start();
                 callEverything(running);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.LogCapture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,7 @@ class WaitForRestoreTest {
 
     @Test
     void withoutThatNameANewNodeSaysThatItCannotWait() throws Exception {
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 Node node = node("new", Map.of(WAIT, "true", "backup-roots", root()))) {
             node.start();
 
@@ -61,7 +62,7 @@ class WaitForRestoreTest {
             node.start();
         }
         String id = NodeId.load(directory.resolve("data")).orElseThrow();
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 Node node = node("data", Map.of(WAIT, "true"))) {
             node.start();
 

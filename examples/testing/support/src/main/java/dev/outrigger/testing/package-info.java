@@ -1,4 +1,4 @@
-/** What the tests of several modules share. It uses nothing of the library, and is not published. */
+/** What the tests of several modules share. It compiles without the library, and is not published. */
 @NullMarked
 package dev.outrigger.testing;
 

@@ -11,6 +11,7 @@ import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,6 +11,7 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -9,6 +9,7 @@ import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.ServerSentEvent;
+import dev.outrigger.testing.LogCapture;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

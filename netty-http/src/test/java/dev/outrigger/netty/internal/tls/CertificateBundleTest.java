@@ -12,7 +12,7 @@ import ch.qos.logback.classic.Level;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
 import dev.outrigger.file.internal.WatchedFiles;
-import dev.outrigger.netty.internal.server.LogCapture;
+import dev.outrigger.testing.LogCapture;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

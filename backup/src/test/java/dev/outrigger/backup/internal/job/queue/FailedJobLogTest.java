@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
+import dev.outrigger.testing.LogCapture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -15,7 +16,7 @@ class FailedJobLogTest {
     private static final String REASON = "The store refuses the key. Check the key.";
 
     @RegisterExtension
-    final TaskLog log = new TaskLog(Level.WARN);
+    final LogCapture log = LogCapture.of("outrigger.task", Level.WARN);
 
     private ILoggingEvent onlyEventOf(TaskFailure failure) {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type("job", TaskOptions.defaults(), context -> {

@@ -11,6 +11,7 @@ import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.ManualClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class TaskCrashTest {
     private static final TaskOptions ANY = TaskOptions.defaults();
 
     @RegisterExtension
-    final TaskLog log = new TaskLog(Level.WARN);
+    final LogCapture log = LogCapture.of("outrigger.task", Level.WARN);
 
     /** Configures a queue that claims tasks but never runs them, as if the process crashed at that moment. */
     private static TaskQueueBuilder crashing(TaskQueueBuilder builder) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import dev.outrigger.backup.LogCapture;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -20,6 +19,7 @@ import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +49,7 @@ class DeletionReasonTest {
         repository = location.repository(location.store);
         location.backup("b1");
         location.backup("b2");
-        log = LogCapture.at(Level.INFO);
+        log = LogCapture.of("outrigger.backup", Level.INFO);
     }
 
     @AfterEach

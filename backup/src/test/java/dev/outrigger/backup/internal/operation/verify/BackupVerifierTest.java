@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import dev.outrigger.backup.LogCapture;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -21,6 +20,7 @@ import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -251,7 +251,7 @@ class BackupVerifierTest {
 
     @Test
     void damageIsAWarningThatNamesBackupAndFile() {
-        LogCapture log = LogCapture.at(Level.WARN);
+        LogCapture log = LogCapture.of("outrigger.backup", Level.WARN);
         try (log) {
             damage();
             verify(location.store);
