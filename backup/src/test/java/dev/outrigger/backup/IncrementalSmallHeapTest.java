@@ -17,6 +17,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.S3Proxy;
 import dev.outrigger.testing.StressRun;
 import java.io.IOException;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -67,14 +67,11 @@ class IncrementalSmallHeapTest {
     }
 
     private void run(GeneratedTable table, String... properties) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-cp",
-                System.getProperty("java.class.path")));
-        command.addAll(List.of(properties));
-        command.addAll(List.of(Node.class.getName(), directory.toString()));
+        List<String> command = ChildJvm.of(Node.class, directory)
+                .options("-Xmx64m", "-XX:+ExitOnOutOfMemoryError")
+                .options(properties)
+                .optimizing()
+                .command();
         IntStream.of(table.shardCount, table.files, table.fileBytes)
                 .forEach(number -> command.add(String.valueOf(number)));
         Process node = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.StressRun;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,18 +47,14 @@ class LargeListingTest {
     @ParameterizedTest
     @EnumSource
     void aSecondListingReadsAtMostOnePercentOfTheManifests(Case which) throws Exception {
-        Process node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Process node = ChildJvm.of(Node.class, directory, which.name())
+                .options(
                         "-Xmx64m",
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-XX:+ExitOnOutOfMemoryError",
-                        "-Dbackups=" + Integer.getInteger("backups", 15_001),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName(),
-                        directory.toString(),
-                        which.name())
+                        "-Dbackups=" + Integer.getInteger("backups", 15_001))
+                .processBuilder()
                 .redirectErrorStream(true)
                 .start();
         String output = new String(node.getInputStream().readAllBytes(), UTF_8);

@@ -26,6 +26,7 @@ import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.file.TestDirectoryStore;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.StressRun;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
@@ -60,14 +61,10 @@ class ManyBackupsTest {
         for (int i = 0; i < backups; i++) {
             write(location, "writer-" + i % WRITERS, 1 + i / WRITERS);
         }
-        Process node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName(),
-                        directory.toString(),
-                        String.valueOf(backups))
+        Process node = ChildJvm.of(Node.class, directory, backups)
+                .options("-Xmx64m")
+                .optimizing()
+                .processBuilder()
                 .redirectErrorStream(true)
                 .start();
         String output = new String(node.getInputStream().readAllBytes(), UTF_8);

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.ChildJvm;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -18,13 +19,8 @@ final class MappingProcess implements AutoCloseable {
     private final Process process;
 
     MappingProcess(Path file, int position) throws IOException {
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        MappingProcess.class.getName(),
-                        file.toString(),
-                        String.valueOf(position))
+        process = ChildJvm.of(MappingProcess.class, file, position)
+                .processBuilder()
                 .start();
     }
 

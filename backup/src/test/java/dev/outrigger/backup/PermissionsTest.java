@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,8 +217,8 @@ class PermissionsTest {
     }
 
     private List<String> node(int user, String umask, String data, String... steps) throws Exception {
-        shell("cd " + user + "; umask " + umask + "; " + as(user) + System.getProperty("java.home")
-                + "/bin/java -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp " + classPath + " "
+        shell("cd " + user + "; umask " + umask + "; " + as(user)
+                + String.join(" ", ChildJvm.java("-XX:-UsePerfData", "-cp", classPath)) + " "
                 + NodeOfUser.class.getName()
                 + " " + directory.resolve("backups") + " " + data + " '" + String.join("' '", steps) + "'");
         return Files.readAllLines(directory.resolve(user + "/answers"));

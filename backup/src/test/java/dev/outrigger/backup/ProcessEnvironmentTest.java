@@ -15,6 +15,8 @@ import dev.outrigger.backup.store.file.DirectoryStore;
 import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.ops.UnsupportedLibraryException;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.ChildJvm;
+import dev.outrigger.testing.Jdk;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.StressRun;
 import dev.outrigger.testing.Timeouts;
@@ -39,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ProcessEnvironmentTest {
 
-    private static final String JAVA_HOME = System.getProperty("java.home");
     private static final String PASSWORD = "password";
 
     @TempDir
@@ -67,11 +68,10 @@ class ProcessEnvironmentTest {
     private String run(Class<?> program, List<String> variables, List<String> options, String root) {
         List<String> command = new ArrayList<>(List.of("env", "-i", "AWS_EC2_METADATA_DISABLED=true"));
         command.addAll(variables);
-        command.addAll(List.of(
-                JAVA_HOME + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Duser.home=" + directory));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.addAll(options);
-        command.addAll(List.of(program.getName(), directory.toString(), root));
+        command.addAll(ChildJvm.of(program, directory, root)
+                .options("-XX:-UsePerfData", "-Duser.home=" + directory)
+                .options(options)
+                .command());
         return Running.toEnd(command, "").output();
     }
 
@@ -123,11 +123,7 @@ class ProcessEnvironmentTest {
     }
 
     private static HttpsServer serverWithTls(Path keystore) throws Exception {
-        String options =
-                "-genkeypair -keyalg EC -dname CN=store -ext san=ip:127.0.0.1 -storepass " + PASSWORD + " -keystore";
-        List<String> keytool = new ArrayList<>(List.of(JAVA_HOME + "/bin/keytool"));
-        keytool.addAll(with(List.of(options.split(" ", -1)), keystore.toString()));
-        assertThat(Running.toEnd(keytool, "").code()).isZero();
+        Jdk.generateKeyPair(keystore, PASSWORD, "-keyalg EC -dname CN=store -ext san=ip:127.0.0.1");
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(KeyStore.getInstance(keystore.toFile(), PASSWORD.toCharArray()), PASSWORD.toCharArray());
         SSLContext tls = SSLContext.getInstance("TLS");

@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.ChildJvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,14 +26,9 @@ class WithoutTemporaryDirectoryTest {
     void aBackupWorksAllTheSame() throws Exception {
         Path backups = Files.createDirectory(directory.resolve("backups"));
         Path noDirectory = Files.createFile(directory.resolve("file")).resolve("tmp");
-        Process node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djava.io.tmpdir=" + noDirectory,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WithoutTemporaryDirectoryTest.class.getName(),
-                        directory.toString(),
-                        backups.toString())
+        Process node = ChildJvm.of(WithoutTemporaryDirectoryTest.class, directory, backups)
+                .options("-Djava.io.tmpdir=" + noDirectory)
+                .processBuilder()
                 .redirectErrorStream(true)
                 .start();
         String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -7,6 +7,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.TestCertificates;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Timeouts;
 import java.io.File;
 import java.io.FileInputStream;
@@ -87,17 +88,12 @@ class FewDescriptorsTest {
     /** Starts the node, and returns the file with its output. */
     private Path start() throws IOException {
         Path log = directory.resolve("log");
-        node = new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        "ulimit -n 400 && exec \"$@\"",
-                        "sh",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        classPathOfJars(),
-                        Node.class.getName(),
-                        directory.toString())
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "ulimit -n 400 && exec \"$@\"", "sh"));
+        command.addAll(ChildJvm.of(Node.class, directory)
+                .options("-XX:TieredStopAtLevel=1")
+                .classPath(classPathOfJars())
+                .command());
+        node = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

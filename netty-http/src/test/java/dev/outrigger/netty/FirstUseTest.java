@@ -12,6 +12,7 @@ import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.Socket;
@@ -50,13 +51,9 @@ final class FirstUseTest {
     static void runNode(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("classes");
         Running.toEnd(
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Xlog:class+load=info:file=" + log + ":tid",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName()),
+                ChildJvm.of(Node.class)
+                        .options("-Xlog:class+load=info:file=" + log + ":tid")
+                        .command(),
                 "");
         loads = LOAD.matcher(Files.readString(log, StandardCharsets.ISO_8859_1))
                 .results()

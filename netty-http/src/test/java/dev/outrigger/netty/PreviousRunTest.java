@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.health.CheckOptions;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,12 +34,8 @@ final class PreviousRunTest {
 
     @Test
     void aKilledProcessLeavesTheStackOfTheThreadThatHung() throws Exception {
-        Process node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        HungNode.class.getName(),
-                        directory.toString())
+        Process node = ChildJvm.of(HungNode.class, directory)
+                .processBuilder()
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.netty.internal.http1.RequestSamples;
 import dev.outrigger.netty.internal.server.RawClient;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
@@ -245,15 +246,10 @@ final class SmallHeapTest {
     }
 
     private void start(String option) throws IOException {
-        node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
-                        "-XX:MaxDirectMemorySize=32m",
-                        option,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SmallHeapNode.class.getName(),
-                        events().toString())
+        node = ChildJvm.of(SmallHeapNode.class, events())
+                .options("-Xmx64m", "-XX:MaxDirectMemorySize=32m", option)
+                .optimizing()
+                .processBuilder()
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();

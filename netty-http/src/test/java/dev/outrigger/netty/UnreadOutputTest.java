@@ -8,6 +8,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.internal.server.RawClient;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,13 +34,9 @@ class UnreadOutputTest {
     @Test
     void theSidecarStartsAnswersAndCloses(@TempDir Path directory) throws Exception {
         Path errors = directory.resolve("errors");
-        Process node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dlogback.configurationFile=" + Files.writeString(directory.resolve("logback.xml"), LOGBACK),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName())
+        Process node = ChildJvm.of(Node.class)
+                .options("-Dlogback.configurationFile=" + Files.writeString(directory.resolve("logback.xml"), LOGBACK))
+                .processBuilder()
                 .redirectError(errors.toFile())
                 .start();
         try {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.Socket;
@@ -23,12 +24,9 @@ final class WarmUpTest {
     void theClassesOfAProbeAndOfAFailureAreInitialisedWhenTheStartReturns(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("classes");
         Running.toEnd(
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xlog:class+init=info:file=" + log,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName()),
+                ChildJvm.of(Node.class)
+                        .options("-Xlog:class+init=info:file=" + log)
+                        .command(),
                 "");
 
         List<String> afterStart = Files.readAllLines(log).stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,14 +43,8 @@ class KilledHostTest {
     /** Starts a process, and kills it some time after its first restore. */
     private void killAfter(Duration delay, TestHost host, String restores) throws Exception {
         Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        KilledHost.class.getName(),
-                        host.root.toString(),
-                        restores)
+        Process process = ChildJvm.of(KilledHost.class, host.root, restores)
+                .processBuilder()
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

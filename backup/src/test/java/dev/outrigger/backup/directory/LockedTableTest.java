@@ -9,6 +9,7 @@ import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
@@ -213,14 +214,9 @@ class LockedTableTest {
     }
 
     private static boolean isLockedForOthers(Path file) throws IOException, InterruptedException {
-        return new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-Xmx32m",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Attempt.class.getName(),
-                                file.toString())
+        return ChildJvm.of(Attempt.class, file)
+                        .options("-Xmx32m")
+                        .processBuilder()
                         .start()
                         .waitFor()
                 != 0;

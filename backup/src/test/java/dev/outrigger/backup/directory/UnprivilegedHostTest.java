@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,15 +78,8 @@ class UnprivilegedHostTest {
     }
 
     private List<String> runHosts(List<String> paths) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                SETPRIV.toString(),
-                "--bounding-set=-all",
-                "--inh-caps=-all",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Hosts.class.getName()));
+        List<String> command = new ArrayList<>(List.of(SETPRIV.toString(), "--bounding-set=-all", "--inh-caps=-all"));
+        command.addAll(ChildJvm.of(Hosts.class).command());
         command.addAll(paths);
         Path output = directory.resolve("output");
         int exit = new ProcessBuilder(command)

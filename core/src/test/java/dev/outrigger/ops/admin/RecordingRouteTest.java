@@ -13,6 +13,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.ManualScheduler;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -177,14 +178,9 @@ final class RecordingRouteTest {
     @Test
     void aRecordingContainsNoEnvironmentPropertiesOrCommandLine(@TempDir Path directory) throws Exception {
         String canary = "c4n4ry-in-the-mine";
-        ProcessBuilder process = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-D" + "property=" + canary,
-                "-cp",
-                System.getProperty("java.class.path"),
-                FlightRecordingProcess.class.getName(),
-                directory.toString(),
-                canary);
+        ProcessBuilder process = ChildJvm.of(FlightRecordingProcess.class, directory, canary)
+                .options("-D" + "property=" + canary)
+                .processBuilder();
         process.environment().put("PASSWORD", canary);
         process.environment().put("JAVA_TOOL_OPTIONS", "-Dother=" + canary);
         process.redirectErrorStream(true)

@@ -3,6 +3,7 @@ package dev.outrigger.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.ProjectFiles;
@@ -15,7 +16,6 @@ import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.jar.JarEntry;
@@ -35,8 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("jar")
 class AgentJarIT {
 
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String JAR = System.getProperty("agent.jar");
 
     private final int port = FreePorts.next();
@@ -45,14 +43,10 @@ class AgentJarIT {
     Path directory;
 
     private List<String> command(String options, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                JAVA,
-                "-XX:TieredStopAtLevel=1",
-                "-Dslf4j.provider=of.the.Host",
-                "-javaagent:" + JAR + "=port=" + port + "," + options,
-                "-cp",
-                "target/test-classes",
-                SteppedHost.class.getName()));
+        List<String> command = ChildJvm.of(SteppedHost.class)
+                .options("-Dslf4j.provider=of.the.Host", "-javaagent:" + JAR + "=port=" + port + "," + options)
+                .classPath("target/test-classes")
+                .command();
         command.addAll(List.of(arguments));
         return command;
     }
@@ -231,7 +225,7 @@ class AgentJarIT {
         runTool("jar", "--create", "--file", module, "--main-class", "a.Node", "-C", classes, ".");
         String option = "-javaagent:" + JAR + "=prot=1,main-class=a.Node";
 
-        Running.Outcome outcome = Running.toEnd(List.of(JAVA, option, "-p", module, "-m", "node"), "");
+        Running.Outcome outcome = Running.toEnd(ChildJvm.java(option, "-p", module, "-m", "node"), "");
 
         assertThat(outcome.output()).contains("'prot'");
     }
@@ -261,7 +255,7 @@ class AgentJarIT {
 
     @Test
     void theJarPrintsAPreset() {
-        assertThat(Running.toEnd(List.of(JAVA, "-jar", JAR, "kafka"), ""))
+        assertThat(Running.toEnd(ChildJvm.java("-jar", JAR, "kafka"), ""))
                 .isEqualTo(new Running.Outcome(0, Presets.text("kafka").orElseThrow()));
     }
 

@@ -3,13 +3,13 @@ package dev.outrigger.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Running;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,18 +40,15 @@ class EarlyScrapeIT {
         return Running.start(
                 directory,
                 "host",
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:NativeMemoryTracking=summary",
-                        "-Djava.util.logging.config.file=" + logging,
-                        "-Dprometheus.config=missing",
-                        "-javaagent:" + System.getProperty("agent.jar") + "=port=" + port + ",config=" + settings + ","
-                                + metrics,
-                        "-cp",
-                        "target/test-classes" + File.pathSeparator + directory,
-                        GuardingHost.class.getName(),
-                        directory.toString()));
+                ChildJvm.of(GuardingHost.class, directory)
+                        .options(
+                                "-XX:NativeMemoryTracking=summary",
+                                "-Djava.util.logging.config.file=" + logging,
+                                "-Dprometheus.config=missing",
+                                "-javaagent:" + System.getProperty("agent.jar") + "=port=" + port + ",config="
+                                        + settings + "," + metrics)
+                        .classPath("target/test-classes" + File.pathSeparator + directory)
+                        .command());
     }
 
     private void awaitAnswer(String path, String... texts) {

@@ -3,6 +3,7 @@ package dev.outrigger.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.Running;
@@ -108,12 +109,9 @@ final class ExporterPrometheusTest {
         Running product = Running.start(
                 directory,
                 "product",
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-javaagent:" + jar + "=127.0.0.1:" + agentPort + ":" + file,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Product.class.getName()));
+                ChildJvm.of(Product.class)
+                        .options("-javaagent:" + jar + "=127.0.0.1:" + agentPort + ":" + file)
+                        .command());
         await("the agent").until(() -> FreePorts.accepts(agentPort) || !product.isAlive());
         assertThat(product.isAlive()).as(product.output()).isTrue();
         return product;

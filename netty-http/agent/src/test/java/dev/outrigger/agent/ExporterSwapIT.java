@@ -3,6 +3,7 @@ package dev.outrigger.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("jar")
 class ExporterSwapIT {
 
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String JAR = System.getProperty("agent.jar");
 
     @TempDir
@@ -31,7 +30,7 @@ class ExporterSwapIT {
     }
 
     private static List<String> host(List<String> options, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(JAVA, "-XX:TieredStopAtLevel=1", "-cp", "target/test-classes"));
+        List<String> command = ChildJvm.java("-cp", "target/test-classes");
         command.addAll(options);
         command.add(SteppedHost.class.getName());
         command.addAll(List.of(arguments));
@@ -65,7 +64,7 @@ class ExporterSwapIT {
     void aBadFileEndsTheProcessWithTheLineThatACheckPrints() throws IOException {
         Running.Outcome start = Running.toEnd(host(List.of(agent(0, "rules:\n- pattern: ("))), "");
         Running.Outcome check = Running.toEnd(
-                List.of(JAVA, "-jar", JAR, "check", directory.resolve("0.yml").toString()), "");
+                ChildJvm.java("-jar", JAR, "check", directory.resolve("0.yml").toString()), "");
 
         assertThat(start.output()).hasLineCount(1).contains("0.yml:2: ", "Unclosed group). Correct the file.");
         assertThat(start.code()).isEqualTo(2);
@@ -91,7 +90,7 @@ class ExporterSwapIT {
     @Test
     void aFileWithoutAPortEndsTheProcessOnlyIfItAsksToPush() throws IOException {
         Path file = Files.writeString(directory.resolve("a.yml"), "{}");
-        List<String> command = List.of(JAVA, "-XX:TieredStopAtLevel=1", "-javaagent:" + JAR + "=" + file, "-version");
+        List<String> command = ChildJvm.java("-javaagent:" + JAR + "=" + file, "-version");
 
         Running.Outcome idle = Running.toEnd(command, "");
         Files.writeString(file, "openTelemetry: {}");
@@ -105,7 +104,7 @@ class ExporterSwapIT {
 
     @Test
     void aPresetForAnotherProgramDoesNotTakeItsMetricsInSilence() throws IOException, InterruptedException {
-        ProcessBuilder program = new ProcessBuilder(JAVA, agent(0, "{}"), "-jar", JAR, "--version");
+        ProcessBuilder program = new ProcessBuilder(ChildJvm.java(agent(0, "{}"), "-jar", JAR, "--version"));
         program.environment().put("OUTRIGGER_PRESET", "kafka");
         assertThat(errorsOf(program))
                 .hasLineCount(1)

@@ -1,17 +1,13 @@
 package dev.outrigger.agent;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.outrigger.testing.Running;
+import dev.outrigger.testing.Jdk;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -30,14 +26,8 @@ final class KeyStores {
         this.directory = directory;
         Path file = directory.resolve("all.p12");
         for (String alias : aliases) {
-            List<String> command = new ArrayList<>();
-            command.add(
-                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-            command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC", "-alias", alias));
-            command.addAll(List.of("-dname", "CN=" + alias, "-ext", "san=ip:127.0.0.1"));
-            command.addAll(List.of("-keystore", file.toString(), "-storepass", PASSWORD));
-            Running.Outcome outcome = Running.toEnd(command, "");
-            assertThat(outcome.code()).as(outcome.output()).isZero();
+            Jdk.generateKeyPair(
+                    file, PASSWORD, "-keyalg EC -ext san=ip:127.0.0.1 -alias " + alias + " -dname CN=" + alias);
         }
         this.all = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
     }

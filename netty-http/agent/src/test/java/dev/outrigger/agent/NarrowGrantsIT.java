@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Timestamp;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -91,9 +91,7 @@ class NarrowGrantsIT {
         return Running.start(
                 directory,
                 "host",
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
+                ChildJvm.java(
                         "-Djava.security.manager",
                         "-Djava.security.policy=" + policy,
                         "-Drules=" + directory.resolve("rules.yml"),

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.ReleasedFacts;
 import dev.outrigger.testing.Releases;
@@ -16,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -212,9 +212,7 @@ class ReleasedAgentTest {
     }
 
     private void addEnd(String situation, int code, Class<?> program, String... arguments) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(
-                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), program.getName()));
+        List<String> command = ChildJvm.of(program).command();
         command.addAll(List.of(arguments));
         Running.Outcome end = Running.toEnd(command, "");
         assertThat(end.code()).as(end.output()).isEqualTo(code);

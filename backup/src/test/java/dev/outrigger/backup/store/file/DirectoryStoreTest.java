@@ -16,6 +16,7 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.text.IoCause;
 import java.io.EOFException;
@@ -306,15 +307,8 @@ class DirectoryStoreTest extends ObjectStoreContract {
         int names = 200;
         List<Process> processes = new ArrayList<>();
         for (String writer : List.of("one", "two")) {
-            processes.add(new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            RacingWriter.class.getName(),
-                            root.toString(),
-                            writer,
-                            String.valueOf(names))
+            processes.add(ChildJvm.of(RacingWriter.class, root, writer, names)
+                    .processBuilder()
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start());
         }

@@ -11,6 +11,7 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStoreContract;
 import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.StressRun;
 import dev.outrigger.testing.TmpfsMount;
 import java.io.FileOutputStream;
@@ -70,11 +71,7 @@ class FullDiskTest {
                 "this system has no German");
         assertThat(run(new ProcessBuilder("localedef", "-i", "de_DE", "-f", "UTF-8", locale.toString())))
                 .isEmpty();
-        ProcessBuilder german = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                German.class.getName());
+        ProcessBuilder german = ChildJvm.of(German.class).processBuilder();
         german.environment().putAll(Map.of("LOCPATH", temporary.toString(), "LC_ALL", "de_DE.UTF-8"));
         assertThat(run(german)).contains("kein Speicherplatz").endsWith("recognized: true");
     }

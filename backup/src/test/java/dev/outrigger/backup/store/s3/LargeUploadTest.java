@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.StressRun;
 import java.io.IOException;
 import java.net.URI;
@@ -40,17 +41,10 @@ class LargeUploadTest {
     void aSmallHeapIsEnoughForLargeUploads() throws Exception {
         long bytes = Long.getLong("upload.mebibytes", 256) << 20;
         try (CountingS3Server server = CountingS3Server.start(MAX_PARTS)) {
-            Process uploader = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx64m",
-                            "-XX:MaxDirectMemorySize=4m",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Uploader.class.getName(),
-                            server.endpoint().toString(),
-                            directory.toString(),
-                            String.valueOf(bytes))
+            Process uploader = ChildJvm.of(Uploader.class, server.endpoint(), directory, bytes)
+                    .options("-Xmx64m", "-XX:MaxDirectMemorySize=4m")
+                    .optimizing()
+                    .processBuilder()
                     .redirectErrorStream(true)
                     .start();
             String output = new String(uploader.getInputStream().readAllBytes(), UTF_8);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.repository.context.Outages;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.ChildJvm;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -85,10 +86,7 @@ public record Run(int code, String out, String err) {
 
     /** Prepares a JVM that knows no AWS settings of this machine, and asks no other host. */
     static ProcessBuilder java(Path directory, String... arguments) {
-        ProcessBuilder process = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
-                "-XX:TieredStopAtLevel=1");
+        ProcessBuilder process = new ProcessBuilder(ChildJvm.java("-Xmx64m"));
         process.command().addAll(List.of(arguments));
         process.environment().clear();
         process.environment()

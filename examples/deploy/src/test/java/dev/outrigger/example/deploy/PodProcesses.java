@@ -3,6 +3,7 @@ package dev.outrigger.example.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Jdk;
 import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.Running;
 import io.fabric8.kubernetes.api.model.Container;
@@ -11,7 +12,6 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -106,7 +106,7 @@ final class PodProcesses implements AutoCloseable {
         command.addAll(List.of("env", "--ignore-environment", "--chdir=" + files.workingDirectory()));
         variables.forEach((variable, value) -> command.add(variable + "=" + value));
         command.addAll(List.of(
-                "PATH=" + Path.of(System.getProperty("java.home"), "bin"),
+                "PATH=" + Jdk.BIN,
                 "OUTRIGGER_PORT=" + port,
                 "AWS_EC2_METADATA_DISABLED=true",
                 "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Duser.home=/nonexistent"

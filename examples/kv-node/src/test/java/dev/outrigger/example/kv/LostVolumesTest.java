@@ -13,6 +13,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.File;
@@ -388,12 +389,8 @@ class LostVolumesTest {
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.contains("logback-")) // The tool has no log.
                 .collect(Collectors.joining(File.pathSeparator));
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath,
-                BackupTool.class.getName()));
+        List<String> command =
+                ChildJvm.of(BackupTool.class).classPath(classPath).command();
         command.addAll(List.of("restore", location.toString(), "--to", volume + "/data", "--writer", WRITER));
         command.addAll(List.of("--if-empty", "--if-any-backup"));
         command.addAll(List.of(id));

@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.Timeouts;
@@ -94,21 +95,16 @@ final class NodeProcess implements AutoCloseable {
     }
 
     private static List<String> command(Class<?> main, Path directory, List<String> machine, List<String> options) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + directory,
-                "-Dlogback.configurationFile=logback.xml"));
-        command.addAll(machine);
-        command.addAll(List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName(),
-                "--port=0",
-                "--ops-port=0",
-                "--data=" + directory.resolve("data")));
+        List<String> command = ChildJvm.of(main)
+                .options(
+                        "-Xmx256m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir=" + directory,
+                        "-Dlogback.configurationFile=logback.xml")
+                .options(machine)
+                .command();
+        command.addAll(List.of("--port=0", "--ops-port=0", "--data=" + directory.resolve("data")));
         command.addAll(options);
         return command;
     }

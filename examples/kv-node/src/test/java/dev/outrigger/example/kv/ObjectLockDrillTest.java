@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.Jdk;
 import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.ProjectFiles;
@@ -17,7 +18,6 @@ import dev.outrigger.testing.RecoveryDrill;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.S3Proxy;
 import dev.outrigger.testing.SeaweedFsServer;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ class ObjectLockDrillTest {
         Files.writeString(directory.resolve("lifecycle.json"), jsonBlock("docs/guides/s3.md", 2));
 
         guide = PageCommands.of(GUIDE, directory);
-        guide.set("PATH", Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
+        guide.set("PATH", Jdk.firstInPath());
         guide.set("AWS_EC2_METADATA_DISABLED", true);
         guide.set("AWS_CONFIG_FILE", directory.resolve("no-profiles"));
         guide.set("AWS_SHARED_CREDENTIALS_FILE", directory.resolve("no-profiles"));

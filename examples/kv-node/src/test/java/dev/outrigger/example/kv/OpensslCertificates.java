@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.Jdk;
 import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
@@ -43,13 +44,10 @@ final class OpensslCertificates {
 
     /** Replaces the certificate of the server by one that expired two days ago. Only keytool can create one. */
     void expireServer() throws IOException {
-        String store = directory.resolve("server.p12").toString();
-        run(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair -keyalg RSA -dname CN=localhost -startdate -3d -validity 1 -storepass for-tests -keystore",
-                store);
+        Path store = directory.resolve("server.p12");
+        Jdk.generateKeyPair(store, "for-tests", "-keyalg RSA -dname CN=localhost -startdate -3d -validity 1");
         Path both = directory.resolve("server.pem");
-        run(openssl, "pkcs12 -nodes -passin pass:for-tests -out " + both + " -in", store);
+        run(openssl, "pkcs12 -nodes -passin pass:for-tests -out " + both + " -in", store.toString());
         Files.copy(both, key("server"), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(both, certificate("server"), StandardCopyOption.REPLACE_EXISTING);
     }

@@ -9,9 +9,9 @@ import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.Tls;
+import dev.outrigger.testing.Jdk;
 import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.ProjectFiles;
-import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -120,12 +120,7 @@ final class ReleasedMetricsTest {
 
     /** Scrapes a sidecar with TLS, and with a probe that is online from its first test on, unlike that of kv-node. */
     private static String scrapeWithTls(Path file) throws Exception {
-        List<String> keytool = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", file.toString()));
-        keytool.addAll(List.of(
-                ("-genkeypair -keyalg EC -dname CN=node -ext san=ip:127.0.0.1 -storepass " + PASSWORD).split(" ", -1)));
-        Running.Outcome created = Running.toEnd(keytool, "");
-        assertThat(created.code()).as(created.output()).isZero();
+        Jdk.generateKeyPair(file, PASSWORD, "-keyalg EC -dname CN=node -ext san=ip:127.0.0.1");
         KeyStore keys = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(keys);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.secrets.SecretStoreException;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.Running;
@@ -88,17 +89,15 @@ class SecretsTest {
     @Test
     void secretsThatEverybodyCouldChangeAreAWrongOption() {
         Running.Outcome outcome = Running.toEnd(
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djava.io.tmpdir=" + directory,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        KvNode.class.getName(),
-                        "--port=0",
-                        "--ops-port=0",
-                        "--ops-address=0.0.0.0",
-                        "--data=" + data,
-                        "--keystore-password-file=" + passwordFile),
+                ChildJvm.of(
+                                KvNode.class,
+                                "--port=0",
+                                "--ops-port=0",
+                                "--ops-address=0.0.0.0",
+                                "--data=" + data,
+                                "--keystore-password-file=" + passwordFile)
+                        .options("-Djava.io.tmpdir=" + directory)
+                        .command(),
                 "");
 
         assertThat(outcome.code()).isEqualTo(2);

@@ -2,9 +2,9 @@ package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Running;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,14 +16,8 @@ class ZstdBesideRocksDbTest {
     /** Repeated, since the order in which libraries are found may vary. */
     @RepeatedTest(3)
     void archivesAreCompressedByTheLibraryThatWasMadeForItWhateverTheHostHasLoaded(@TempDir Path directory) {
-        Running.Outcome outcome = Running.toEnd(
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ZstdBesideRocksDb.class.getName(),
-                        directory.toString()),
-                "");
+        Running.Outcome outcome =
+                Running.toEnd(ChildJvm.of(ZstdBesideRocksDb.class, directory).command(), "");
         assertThat(outcome.output()).contains("written");
         assertThat(outcome.code()).isZero();
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.BufferedReader;
@@ -67,14 +68,8 @@ class LogStoreTest {
         private final String location;
 
         Program(Path data) throws IOException {
-            process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            LogStore.class.getName(),
-                            data.toString(),
-                            "0")
+            process = ChildJvm.of(LogStore.class, data, "0")
+                    .processBuilder()
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             commands = new OutputStreamWriter(process.getOutputStream(), UTF_8);

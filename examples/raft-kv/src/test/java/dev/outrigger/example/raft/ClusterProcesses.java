@@ -2,11 +2,11 @@ package dev.outrigger.example.raft;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Running;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,16 +149,14 @@ final class ClusterProcesses implements AutoCloseable {
     /** Returns the command that runs raft-kv, without its options. */
     static List<String> command(Path directory) {
 
-        return new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + directory,
-                "-Dlogback.configurationFile=logback.xml",
-                "-cp",
-                System.getProperty("java.class.path"),
-                RaftKv.class.getName()));
+        return ChildJvm.of(RaftKv.class)
+                .options(
+                        "-Xmx256m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir=" + directory,
+                        "-Dlogback.configurationFile=logback.xml")
+                .command();
     }
 
     /** Waits until all running nodes are ready. */

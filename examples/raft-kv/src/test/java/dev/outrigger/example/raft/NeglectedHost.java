@@ -8,7 +8,7 @@ import dev.outrigger.netty.Tls;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
-import dev.outrigger.testing.Running;
+import dev.outrigger.testing.Jdk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -66,10 +66,7 @@ final class NeglectedHost implements AutoCloseable {
     /** Creates a certificate that expired two days ago. */
     private static KeyStore expiredCertificate(Path directory) throws IOException, GeneralSecurityException {
         Path file = directory.resolve("expired.p12");
-        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        String options =
-                " -genkeypair -keyalg EC -dname CN=localhost -startdate -3d -validity 1 -storepass " + PASSWORD;
-        Running.toEnd(List.of((keytool + options + " -keystore " + file).split(" ")), "");
+        Jdk.generateKeyPair(file, PASSWORD, "-keyalg EC -dname CN=localhost -startdate -3d -validity 1");
         KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream content = Files.newInputStream(file)) {
             store.load(content, PASSWORD.toCharArray());

@@ -1,7 +1,6 @@
 package dev.outrigger.testing;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -34,9 +33,7 @@ public final class FlagFacts {
 
     /** Tries the flags that the program's help names, and the released ones, which it need not name any more. */
     public static SortedSet<String> of(Class<?> program, Parser parser, ReleasedFacts list) throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Running.Outcome help = Running.toEnd(
-                List.of(java, "-cp", System.getProperty("java.class.path"), program.getName(), "--help"), "");
+        Running.Outcome help = Running.toEnd(ChildJvm.of(program, "--help").command(), "");
         SortedSet<String> facts = new TreeSet<>();
         if (help.code() == 0) {
             facts.add("flag --help prints the flags");

@@ -54,7 +54,7 @@ public final class RecoveryDrill implements AutoCloseable {
         S3Proxy bucket = S3Proxy.start();
         guide.set("KEY", key);
         guide.set("AWS_EC2_METADATA_DISABLED", true);
-        guide.set("PATH", Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
+        guide.set("PATH", Jdk.firstInPath());
         guide.set("AWS_ENDPOINT_URL", bucket.endpoint());
         guide.set("AWS_REGION", "us-east-1");
         guide.set("AWS_ACCESS_KEY_ID", S3Proxy.ACCESS_KEY);

@@ -1,8 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.outrigger.testing.Jdk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -83,41 +81,8 @@ public final class TestCertificates {
     }
 
     private static void keytool(Path file, String alias, String name, String... more) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                // Otherwise most of its time goes into the JIT compiler, and into hashing a password that is no secret.
-                "-J-XX:TieredStopAtLevel=1",
-                "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
-                "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
-                "-J-Dkeystore.pkcs12.macIterationCount=1",
-                "-genkeypair",
-                "-alias",
-                alias,
-                "-dname",
-                name,
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-validity",
-                "2",
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                file.toString(),
-                "-storepass",
-                new String(PASSWORD)));
-        command.addAll(List.of(more));
-        try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String output = new String(process.getInputStream().readAllBytes(), US_ASCII);
-            assertThat(process.waitFor()).as(output).isZero();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        String options = "-keyalg EC -groupname secp256r1 -validity 2 -alias " + alias + " -dname " + name;
+        Jdk.generateKeyPair(file, new String(PASSWORD), options + " " + String.join(" ", more));
     }
 
     /** Returns a certificate and its authority's certificate as PEM. */

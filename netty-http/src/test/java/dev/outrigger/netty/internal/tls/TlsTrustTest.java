@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.netty.internal.server.TestCertificates;
+import dev.outrigger.testing.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -23,14 +24,9 @@ final class TlsTrustTest {
                 directory.resolve("ca.crt"), TestCertificates.get().chain("ca"));
         Path client = Files.writeString(
                 directory.resolve("client.crt"), TestCertificates.get().chain("reader"));
-        Process validation = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Dcom.sun.net.ssl.checkRevocation=true",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        TlsTrustTest.class.getName(),
-                        authorities.toString(),
-                        client.toString())
+        Process validation = ChildJvm.of(TlsTrustTest.class, authorities, client)
+                .options("-Dcom.sun.net.ssl.checkRevocation=true")
+                .processBuilder()
                 .redirectErrorStream(true)
                 .start();
         String output = new String(validation.getInputStream().readAllBytes(), UTF_8);

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.spi.ShardFile;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.StressRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -36,14 +37,11 @@ class ManyFilesTest {
     /** There are 100,000 files; {@code -Dfiles=1000000} makes more. */
     @Test
     void aSmallHeapIsEnoughForAnyNumberOfFiles() throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SmallHeap.class.getName(),
-                        directory.resolve("archive").toString(),
-                        System.getProperty("files", "100000"))
+        Process process = ChildJvm.of(
+                        SmallHeap.class, directory.resolve("archive"), System.getProperty("files", "100000"))
+                .options("-Xmx64m")
+                .optimizing()
+                .processBuilder()
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -11,6 +11,7 @@ import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.OtherProcess;
 import dev.outrigger.testing.Timeouts;
@@ -168,13 +169,8 @@ class FileTaskStoreTest {
 
     @Test
     void theTasksOfAKilledProcessContinueInTheNextOne() throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "-XX:TieredStopAtLevel=1",
-                        BusyProcess.class.getName(),
-                        directory().toString())
+        Process process = ChildJvm.of(BusyProcess.class, directory())
+                .processBuilder()
                 .redirectErrorStream(true)
                 .start();
         try (BufferedReader out = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8))) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.PrometheusSource;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.testing.ChildJvm;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -18,7 +19,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -36,13 +36,9 @@ class ProtobufHeapTest {
         ByteArrayOutputStream expected = new ByteArrayOutputStream();
         new PrometheusProtobufWriter().write(expected, MetricSnapshots.of(histogram));
 
-        Process node = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx48m",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName())
+        Process node = ChildJvm.of(Node.class)
+                .options("-Xmx48m", "-XX:+ExitOnOutOfMemoryError")
+                .processBuilder()
                 .redirectErrorStream(true)
                 .start();
         try {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.example.kv.store.StoreException.Reason;
+import dev.outrigger.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,13 +86,8 @@ class RecoveryTest {
     }
 
     private String errorOfAnotherProcess() throws IOException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        OtherNode.class.getName(),
-                        directory.toString())
-                .start();
+        Process process =
+                ChildJvm.of(OtherNode.class, directory).processBuilder().start();
         return new String(process.getErrorStream().readAllBytes(), UTF_8);
     }
 

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.testing.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,15 +54,9 @@ class TableKillTest {
     /** Starts a process that restores, waits for its first complete turn and a delay, and kills it. */
     private void killAfter(Duration more, Path data, String restores) throws Exception {
         Path output = directory.resolve(restores + ".out");
-        Process process = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        RestoringProcess.class.getName(),
-                        data.toString(),
-                        directory.resolve("empty").toString(),
-                        directory.resolve("full").toString(),
-                        restores))
+        Process process = ChildJvm.of(
+                        RestoringProcess.class, data, directory.resolve("empty"), directory.resolve("full"), restores)
+                .processBuilder()
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.kv.store.SetCondition;
 import dev.outrigger.example.kv.store.StoreException;
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.StressRun;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -121,16 +122,9 @@ class KilledMemberTest {
     }
 
     private void start(String id, List<MemberAddress> members) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                KilledMember.class.getName(),
-                directory.resolve(id).toString(),
-                id));
+        List<String> command = ChildJvm.of(KilledMember.class, directory.resolve(id), id)
+                .options("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+                .command();
         members.forEach(member -> command.add(member.id() + ":" + member.raftPort()));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -2,6 +2,7 @@ package dev.outrigger.example.hosts.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Running;
 import java.io.File;
 import java.io.IOException;
@@ -58,9 +59,10 @@ public record Product(List<String> arguments) {
     }
 
     List<String> command() {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Product located = arguments.contains("-cp") ? this : with("-cp", String.join(File.pathSeparator, jars()));
         // Several of these JVMs share two cores, and end before the optimizing compiler pays off.
-        return located.with(java, "-Xmx768m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC").arguments;
+        return located.with(ChildJvm.java("-Xmx768m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+                        .toArray(String[]::new))
+                .arguments;
     }
 }
