@@ -12,12 +12,9 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.Http;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +55,6 @@ class BackupsPageTest {
             };
             """;
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static Browser browser;
 
     private List<BackupPolicy> policies = List.of();
@@ -136,12 +132,8 @@ class BackupsPageTest {
     }
 
     private String send(String method, String path, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + sidecar.address().getPort() + "/api/v1" + path))
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        return HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        return Http.send(sidecar.address().getPort(), method, "/api/v1" + path, body, Http.jsonHeaders())
+                .body();
     }
 
     private void backUp(String id, String location) throws Exception {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
 import dev.outrigger.example.kv.observe.WorkerPoolCheck;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -187,9 +188,7 @@ class NodePageTest {
     }
 
     private void drop(String table) {
-        try (RespConnection client = new RespConnection(node.respPort())) {
-            assertThat(client.ask("kv.drop " + table)).isEqualTo("+OK");
-        }
+        assertThat(RespConnection.askOnce(node.respPort(), "kv.drop " + table)).isEqualTo("+OK");
     }
 
     /** Checks that a person who neither scrolls nor clicks can read all of this. */

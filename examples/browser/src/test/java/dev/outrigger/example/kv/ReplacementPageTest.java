@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -49,9 +50,7 @@ class ReplacementPageTest {
     }
 
     private String ask(String command) {
-        try (RespConnection client = new RespConnection(node.respPort())) {
-            return client.ask(command);
-        }
+        return RespConnection.askOnce(node.respPort(), command);
     }
 
     @AfterEach

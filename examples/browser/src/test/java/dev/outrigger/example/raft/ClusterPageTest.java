@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.Timings;
 import java.io.IOException;

@@ -6,10 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
-import dev.outrigger.testing.Timeouts;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import dev.outrigger.testing.Http;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -21,18 +18,10 @@ record AdminClient(int port) {
 
     static final String TOKEN = "write-me";
 
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final int MAX_BYTES = 1 << 20;
 
     HttpResponse<String> send(String method, String path, String body) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(Timeouts.WAIT)
-                .header("Authorization", "Bearer " + TOKEN)
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        return Http.sendVerbatim(port, method, path, body, Http.jsonHeaders("Authorization", "Bearer " + TOKEN));
     }
 
     HttpResponse<String> get(String path) {

@@ -3,12 +3,8 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
+import dev.outrigger.testing.Http;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,8 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterOfOneTest {
 
     private static final String TOKEN = "t0ken";
-
-    private final HttpClient http = HttpClient.newHttpClient();
 
     @TempDir
     Path data;
@@ -89,12 +83,7 @@ class ClusterOfOneTest {
     }
 
     private HttpResponse<String> send(String method, String path, String body, String credential) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + running.opsAddress().getPort() + path);
-        HttpRequest request = HttpRequest.newBuilder(uri)
-                .header("Authorization", credential)
-                .header("Content-Type", "application/json")
-                .method(method, BodyPublishers.ofString(body))
-                .build();
-        return http.send(request, BodyHandlers.ofString());
+        int port = running.opsAddress().getPort();
+        return Http.sendVerbatim(port, method, path, body, Http.jsonHeaders("Authorization", credential));
     }
 }

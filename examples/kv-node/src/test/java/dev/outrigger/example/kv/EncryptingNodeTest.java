@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.AgeKey;
+import dev.outrigger.testing.RespConnection;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.http.HttpResponse;
@@ -141,8 +142,6 @@ class EncryptingNodeTest {
     }
 
     private static String ask(NodeProcess node, String command) {
-        try (RespConnection client = new RespConnection(node.respPort())) {
-            return client.ask(command);
-        }
+        return RespConnection.askOnce(node.respPort(), command);
     }
 }

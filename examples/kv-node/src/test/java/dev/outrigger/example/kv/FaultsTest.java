@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.example.kv.observe.WorkerPoolCheck;
 import dev.outrigger.testing.FaultTable;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -102,7 +103,7 @@ final class FaultsTest {
     }
 
     @Test
-    void droppedTablesNeedARestore() {
+    void droppedTablesNeedARestore() throws IOException {
         FaultTable.Row row = FaultTable.row("dropped tables");
         node.post("/api/v1/backup", backup("last"));
         assertThat(NodeJobs.awaitAll(node)).extracting(NodeJobs.Job::state).containsOnly("completed");

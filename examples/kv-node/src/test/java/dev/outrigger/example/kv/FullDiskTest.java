@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,7 +71,7 @@ final class FullDiskTest {
         }
     }
 
-    private static void writeUntilRefused(int port) {
+    private static void writeUntilRefused(int port) throws IOException {
         String value = "x".repeat(10_000);
         try (RespConnection client = new RespConnection(port)) {
             String reply = "+OK";

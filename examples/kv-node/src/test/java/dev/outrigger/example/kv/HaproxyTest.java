@@ -1,11 +1,13 @@
 package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.HaproxyStats;
 import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -76,7 +78,7 @@ final class HaproxyTest {
             // Existing connections are still served; new ones are rejected.
             assertThat(client.ask("EXISTS greeting")).isEqualTo(":1");
             try (RespConnection late = new RespConnection(frontPort)) {
-                assertThat(late.ask("PING")).isEmpty();
+                assertThatIOException().isThrownBy(() -> late.ask("PING"));
             }
             assertThat(NodeProcess.get(ops, "/healthz").statusCode()).isEqualTo(200);
 

@@ -16,12 +16,9 @@ import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -190,10 +187,7 @@ class HostNamesTest {
     }
 
     private static int anonymousGet(OpsSidecar sidecar, String path) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + sidecar.address().getPort() + path);
-        return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
-                .statusCode();
+        return Http.get(sidecar.address().getPort(), path).statusCode();
     }
 
     @Test

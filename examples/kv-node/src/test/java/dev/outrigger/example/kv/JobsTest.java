@@ -21,6 +21,7 @@ import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Timeouts;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -93,13 +94,7 @@ final class JobsTest {
     }
 
     private HttpResponse<String> call(String method, String path, String token) {
-        URI uri = URI.create("http://127.0.0.1:" + sidecar.address().getPort() + path);
-        HttpRequest request = HttpRequest.newBuilder(uri)
-                .timeout(Timeouts.WAIT)
-                .method(method, HttpRequest.BodyPublishers.noBody())
-                .header("Authorization", token)
-                .build();
-        return client.sendAsync(request, BodyHandlers.ofString()).join();
+        return Http.sendVerbatim(sidecar.address().getPort(), method, path, "", "Authorization", token);
     }
 
     @Test

@@ -4,12 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Http;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,29 +27,27 @@ final class LogFilesTest {
     @TempDir
     private Path directory;
 
-    private final HttpClient http = HttpClient.newHttpClient();
-
     @Test
     void requestsAreSplitByOutcomeAndNothingSecretIsInThem() throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "c4n4ry-password");
         try (NodeProcess node =
                 NodeProcess.start(directory, "--token=" + TOKEN, "--keystore-password-file=" + password)) {
-            String base = "http://127.0.0.1:" + node.opsPort();
-            assertThat(send(base, "GET", "/openapi.yaml?token=" + QUERY, "", TOKEN))
+            int port = node.opsPort();
+            assertThat(send(port, "GET", "/openapi.yaml?token=" + QUERY, "", TOKEN))
                     .isEqualTo(200);
             // A successful scrape gets no line at the default level, like a probe.
-            assertThat(send(base, "GET", "/metrics?token=" + QUERY, "", TOKEN)).isEqualTo(200);
-            assertThat(send(base, "GET", "/metrics?password=" + QUERY, "", WRONG_TOKEN))
+            assertThat(send(port, "GET", "/metrics?token=" + QUERY, "", TOKEN)).isEqualTo(200);
+            assertThat(send(port, "GET", "/metrics?password=" + QUERY, "", WRONG_TOKEN))
                     .isEqualTo(401);
-            assertThat(send(base, "GET", "/none/" + QUERY + "?secret=" + QUERY, "", TOKEN))
+            assertThat(send(port, "GET", "/none/" + QUERY + "?secret=" + QUERY, "", TOKEN))
                     .isEqualTo(404);
-            assertThat(send(base, "PUT", "/api/v1/secrets/s3.key", "{\"value\":\"" + VALUE + "\"}", TOKEN))
+            assertThat(send(port, "PUT", "/api/v1/secrets/s3.key", "{\"value\":\"" + VALUE + "\"}", TOKEN))
                     .isEqualTo(200);
-            assertThat(send(base, "PUT", "/api/v1/secrets/s3.key", "{\"value\":\"" + VALUE + "\"", TOKEN))
+            assertThat(send(port, "PUT", "/api/v1/secrets/s3.key", "{\"value\":\"" + VALUE + "\"", TOKEN))
                     .isEqualTo(400);
-            assertThat(send(base, "PUT", "/api/v1/secrets/s3.key?value=" + VALUE, "{}", WRONG_TOKEN))
+            assertThat(send(port, "PUT", "/api/v1/secrets/s3.key?value=" + VALUE, "{}", WRONG_TOKEN))
                     .isEqualTo(401);
-            assertThat(send(base, "GET", "/health/quick", "", WRONG_TOKEN)).isEqualTo(200);
+            assertThat(send(port, "GET", "/health/quick", "", WRONG_TOKEN)).isEqualTo(200);
 
             await().untilAsserted(() -> {
                 assertThat(lines("success.log"))
@@ -84,13 +79,9 @@ final class LogFilesTest {
         assertThat(everyLogLine()).isNotEmpty().noneMatch(line -> line.contains("c4n4ry"));
     }
 
-    private int send(String base, String method, String path, String body, String token) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(base + path))
-                .header("Authorization", "Bearer " + token)
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    private int send(int port, String method, String path, String body, String token) throws Exception {
+        return Http.send(port, method, path, body, Http.jsonHeaders("Authorization", "Bearer " + token))
+                .statusCode();
     }
 
     private List<String> lines(String file) throws IOException {

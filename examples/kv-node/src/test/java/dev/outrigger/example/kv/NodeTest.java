@@ -9,16 +9,13 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.example.kv.store.StoreException;
 import dev.outrigger.netty.SidecarStartException;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node, used through its ports. */
 class NodeTest {
-
-    private final HttpClient http = HttpClient.newHttpClient();
 
     @TempDir
     Path directory;
@@ -240,12 +235,7 @@ class NodeTest {
     }
 
     private HttpResponse<String> get(RunningNode node, String path, String... headers) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + node.opsAddress().getPort() + path));
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return http.send(request.build(), BodyHandlers.ofString());
+        return Http.get(node.opsAddress().getPort(), path, headers);
     }
 
     private static String resp(RunningNode node, String requests) throws IOException {

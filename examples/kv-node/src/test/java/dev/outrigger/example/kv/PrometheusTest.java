@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.URLEncoder;

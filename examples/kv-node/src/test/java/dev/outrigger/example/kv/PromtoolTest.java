@@ -3,7 +3,9 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +25,7 @@ final class PromtoolTest {
     private Path directory;
 
     @Test
-    void theLinterHasNothingToSayButAboutTheNameWithMilliseconds() {
+    void theLinterHasNothingToSayButAboutTheNameWithMilliseconds() throws IOException {
         String promtool = Programs.path("promtool");
         try (NodeProcess node = NodeProcess.start(directory);
                 RespConnection client = new RespConnection(node.respPort())) {

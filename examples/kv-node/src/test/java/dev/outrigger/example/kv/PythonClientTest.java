@@ -8,7 +8,9 @@ import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +38,7 @@ final class PythonClientTest {
     private Path directory;
 
     @Test
-    void everyFamilyOfANodeIsRead() {
+    void everyFamilyOfANodeIsRead() throws IOException {
         String python = Programs.pythonWithPrometheusClient();
         try (NodeProcess node = NodeProcess.start(directory);
                 RespConnection client = new RespConnection(node.respPort())) {

@@ -12,6 +12,7 @@ import dev.outrigger.netty.Tls;
 import dev.outrigger.testing.Jdk;
 import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.ProjectFiles;
+import dev.outrigger.testing.RespConnection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -6,16 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.secrets.SecretStoreException;
 import dev.outrigger.testing.ChildJvm;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -35,7 +31,6 @@ class SecretsTest {
     private static final String PASSWORD = "canary-password";
     private static final String KEY = "/api/v1/secrets/s3.access_key";
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final List<String> answers = new ArrayList<>();
 
     @TempDir
@@ -178,13 +173,7 @@ class SecretsTest {
 
     private HttpResponse<String> send(RunningNode node, String method, String path, String body, String... headers)
             throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + node.opsAddress().getPort() + path))
-                .method(method, BodyPublishers.ofString(body));
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+        HttpResponse<String> response = Http.sendVerbatim(node.opsAddress().getPort(), method, path, body, headers);
         answers.add(response.headers().map() + response.body());
         return response;
     }

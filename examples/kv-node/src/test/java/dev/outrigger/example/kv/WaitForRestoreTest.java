@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.LogCapture;
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,8 +85,6 @@ class WaitForRestoreTest {
     }
 
     private static String ask(RunningNode node, String command) {
-        try (RespConnection connection = new RespConnection(node.respAddress().getPort())) {
-            return connection.ask(command);
-        }
+        return RespConnection.askOnce(node.respAddress().getPort(), command);
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Timeouts;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;

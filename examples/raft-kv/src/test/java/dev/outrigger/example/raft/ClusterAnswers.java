@@ -3,6 +3,7 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Http;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

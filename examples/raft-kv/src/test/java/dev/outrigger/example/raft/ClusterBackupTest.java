@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.raft.store.Directories;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.StressRun;
 import java.nio.file.Files;
 import java.nio.file.Path;

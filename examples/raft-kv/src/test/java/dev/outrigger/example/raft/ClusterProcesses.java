@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Running;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

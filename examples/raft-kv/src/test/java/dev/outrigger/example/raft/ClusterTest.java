@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.FaultTable;
+import dev.outrigger.testing.Http;
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.FaultTable;
+import dev.outrigger.testing.Http;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.testing.RespConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

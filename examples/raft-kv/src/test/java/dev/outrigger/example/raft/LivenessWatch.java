@@ -1,5 +1,6 @@
 package dev.outrigger.example.raft;
 
+import dev.outrigger.testing.Http;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.raft.store.Directories;
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.outrigger.example.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.example.kv.store.HashSlot;
+import dev.outrigger.testing.RespConnection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,8 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Http;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Timings;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.outrigger.example.raft;
 
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

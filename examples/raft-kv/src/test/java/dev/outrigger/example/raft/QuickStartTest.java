@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
+import dev.outrigger.testing.RespConnection;
 import dev.outrigger.testing.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.raft.store.Directories;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Releases;
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;

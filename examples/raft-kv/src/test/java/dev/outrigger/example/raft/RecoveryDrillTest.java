@@ -6,6 +6,7 @@ import static dev.outrigger.testing.RecoveryDrill.fill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.RecoveryDrill;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.outrigger.example.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Programs;
 import dev.outrigger.testing.Running;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.outrigger.example.raft;
 
 import dev.outrigger.example.raft.Operation.Kind;
+import dev.outrigger.testing.RespConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,11 +3,11 @@ package dev.outrigger.example.hosts;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.hosts.agent.Exporter;
-import dev.outrigger.example.hosts.agent.Http;
 import dev.outrigger.example.hosts.agent.Processes;
 import dev.outrigger.example.hosts.agent.Product;
 import dev.outrigger.example.hosts.agent.SideBySide;
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.example.hosts.agent.AgentCheck;
 import dev.outrigger.example.hosts.agent.AgentNode;
-import dev.outrigger.example.hosts.agent.Http;
 import dev.outrigger.example.hosts.agent.Processes;
 import dev.outrigger.example.hosts.agent.Product;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.nio.file.Path;

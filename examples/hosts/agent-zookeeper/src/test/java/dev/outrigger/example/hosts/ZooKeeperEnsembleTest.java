@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.hosts.agent.AgentNode;
-import dev.outrigger.example.hosts.agent.Http;
 import dev.outrigger.example.hosts.agent.Processes;
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.hosts.agent.Exporter;
-import dev.outrigger.example.hosts.agent.Http;
 import dev.outrigger.example.hosts.agent.Processes;
 import dev.outrigger.example.hosts.agent.SideBySide;
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -3,6 +3,7 @@ package dev.outrigger.example.hosts.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Running;
 import java.net.http.HttpResponse;
 import java.util.List;

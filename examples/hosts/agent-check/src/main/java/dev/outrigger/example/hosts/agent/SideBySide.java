@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -1,8 +1,7 @@
-package dev.outrigger.example.raft;
+package dev.outrigger.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.testing.Timeouts;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,22 +11,22 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /** A RESP connection for short replies. */
-final class RespConnection implements AutoCloseable {
+public final class RespConnection implements AutoCloseable {
 
     /** Stands for a missing value. */
-    static final String NIL = "(nil)";
+    public static final String NIL = "(nil)";
 
     private final Socket socket;
     private final BufferedReader replies;
 
-    RespConnection(int port) throws IOException {
+    public RespConnection(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(Timeouts.WAIT_MILLIS);
         replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
     }
 
     /** Sends one command on a new connection. */
-    static String askOnce(int port, String command) {
+    public static String askOnce(int port, String command) {
         try (RespConnection connection = new RespConnection(port)) {
             return connection.ask(command);
         } catch (IOException e) {
@@ -40,7 +39,7 @@ final class RespConnection implements AutoCloseable {
      *
      * @throws IOException if the connection was closed before the reply
      */
-    String ask(String command) throws IOException {
+    public String ask(String command) throws IOException {
         socket.getOutputStream().write((command + "\r\n").getBytes(UTF_8));
         String line = line();
         if (!line.startsWith("$")) {
