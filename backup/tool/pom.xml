@@ -90,7 +90,6 @@
                             </compileSourceRoots>
                             <testIncludes>
                                 <include>**/backup/tool/**/*.java</include>
-                                <include>**/backup/ManualScheduler.java</include>
                                 <include>**/backup/RunningBackups.java</include>
                                 <include>**/backup/TestRequest.java</include>
                                 <include>**/backup/TestSidecar.java</include>

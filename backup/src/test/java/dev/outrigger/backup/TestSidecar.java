@@ -18,12 +18,16 @@ import dev.outrigger.json.JsonWriter;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.AuditLog;
+import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.ops.internal.LibraryContext;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.ManualClock;
+import dev.outrigger.testing.ManualTimers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +42,7 @@ import java.util.function.Supplier;
 /** A sidecar without a transport. Installs one extension, and handles requests on the caller's thread. */
 final class TestSidecar implements Registrar, LibraryContext {
 
-    final ManualScheduler loop = new ManualScheduler();
+    final ManualTimers loop = new ManualTimers(new ManualClock());
     final Map<String, HealthCheck> checks = new HashMap<>();
     final List<ReadinessGate> gates = new ArrayList<>();
     final List<MetricsSource> sources = new ArrayList<>();
@@ -242,8 +246,18 @@ final class TestSidecar implements Registrar, LibraryContext {
     }
 
     @Override
-    public ManualScheduler loop() {
-        return loop;
+    public EventLoopScheduler loop() {
+        return new EventLoopScheduler() {
+            @Override
+            public void execute(Runnable task) {
+                task.run();
+            }
+
+            @Override
+            public Timer schedule(Runnable task, Duration delay) {
+                return loop.schedule(task, delay)::run;
+            }
+        };
     }
 
     @Override

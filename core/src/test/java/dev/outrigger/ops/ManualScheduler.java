@@ -1,22 +1,18 @@
 package dev.outrigger.ops;
 
 import dev.outrigger.testing.ManualClock;
+import dev.outrigger.testing.ManualTimers;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /** An event loop whose clock a test advances. Tasks run at once on the calling thread. */
 public final class ManualScheduler implements EventLoopScheduler {
 
-    private final ManualClock clock;
-    private final List<ScheduledTask> timers = new ArrayList<>();
+    private final ManualTimers timers;
     private boolean failing;
 
-    public ManualScheduler(ManualClock time) {
-        this.clock = time;
+    public ManualScheduler(ManualClock clock) {
+        this.timers = new ManualTimers(clock);
     }
-
-    private record ScheduledTask(Runnable task, long dueAt) {}
 
     @Override
     public void execute(Runnable task) {
@@ -29,9 +25,7 @@ public final class ManualScheduler implements EventLoopScheduler {
 
     @Override
     public Timer schedule(Runnable task, Duration delay) {
-        ScheduledTask timer = new ScheduledTask(task, clock.getAsLong() + delay.toNanos());
-        timers.add(timer);
-        return () -> timers.remove(timer);
+        return timers.schedule(task, delay)::run;
     }
 
     /** Lets the next task fail, as if there were no memory for it. */
@@ -41,15 +35,10 @@ public final class ManualScheduler implements EventLoopScheduler {
 
     /** Returns the number of active timers. */
     public int timers() {
-        return timers.size();
+        return timers.delays().size();
     }
 
     public void runDue() {
-        for (ScheduledTask timer : List.copyOf(timers)) {
-            if (timer.dueAt() <= clock.getAsLong()) {
-                timers.remove(timer);
-                timer.task().run();
-            }
-        }
+        timers.runDue();
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
-import dev.outrigger.http.RequestWithHeaders;
+import dev.outrigger.ops.FakeRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,8 +16,12 @@ class BearerAuthTest {
     private final BearerAuth auth =
             BearerAuth.of("reader", "read-me", Permission.READ).and("writer", "write-me==", Permission.WRITE);
 
-    private static RequestWithHeaders authorization(String... values) {
-        return RequestWithHeaders.of("Authorization", values);
+    private static FakeRequest authorization(String... values) {
+        FakeRequest request = FakeRequest.get("/").anonymous();
+        for (String value : values) {
+            request = request.header("Authorization", value);
+        }
+        return request;
     }
 
     @ParameterizedTest

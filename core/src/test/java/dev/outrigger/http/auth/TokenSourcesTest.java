@@ -9,7 +9,7 @@ import dev.outrigger.file.WatchedResource;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
-import dev.outrigger.http.RequestWithHeaders;
+import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.text.SavedAs;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class TokenSourcesTest {
     }
 
     private static Optional<Principal> caller(Authenticator auth, String token) {
-        return auth.authenticate(RequestWithHeaders.of("Authorization", "Bearer " + token));
+        return auth.authenticate(FakeRequest.get("/").anonymous().header("Authorization", "Bearer " + token));
     }
 
     private static void refresh(Authenticator auth) {

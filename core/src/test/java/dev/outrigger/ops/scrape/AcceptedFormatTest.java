@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.http.Request;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.internal.ExpositionFormat;
+import dev.outrigger.ops.FakeRequest;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,11 +110,11 @@ class AcceptedFormatTest {
     void isKeptWhileTheHeadersAreTheSame() {
         AcceptedFormat openMetrics = AcceptedFormat.of("application/openmetrics-text", "gzip", Set.of());
 
-        Request same = FakeScrapeRequest.get()
-                .withHeader("Accept", "application/openmetrics-text")
-                .withHeader("Accept-Encoding", "gzip");
-        Request text = FakeScrapeRequest.get().withHeader("Accept-Encoding", "gzip");
-        Request plain = FakeScrapeRequest.get().withHeader("Accept", "application/openmetrics-text");
+        Request same = FakeRequest.get("/metrics")
+                .header("Accept", "application/openmetrics-text")
+                .header("Accept-Encoding", "gzip");
+        Request text = FakeRequest.get("/metrics").header("Accept-Encoding", "gzip");
+        Request plain = FakeRequest.get("/metrics").header("Accept", "application/openmetrics-text");
 
         assertThat(AcceptedFormat.of(same, openMetrics, Set.of())).isSameAs(openMetrics);
         assertThat(AcceptedFormat.of(same, null, Set.of())).isEqualTo(openMetrics);

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.HeaderField;
+import dev.outrigger.http.Method;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -21,6 +22,7 @@ import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
+import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.ManualScheduler;
 import dev.outrigger.testing.LogCapture;
@@ -59,7 +61,7 @@ class MetricsRouteTest {
 
     @Test
     void aSmallExpositionIsSentWithItsLength() throws Exception {
-        CompleteResponse response = complete(answer(route(SMALL), FakeScrapeRequest.get()));
+        CompleteResponse response = complete(answer(route(SMALL), FakeRequest.get("/metrics")));
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.headers())
                 .containsExactly(
@@ -70,16 +72,16 @@ class MetricsRouteTest {
 
     @Test
     void belowOneKibibyteNothingIsCompressed() throws Exception {
-        Response response = answer(route(SMALL), FakeScrapeRequest.get().withHeader("Accept-Encoding", "gzip"));
+        Response response = answer(route(SMALL), FakeRequest.get("/metrics").header("Accept-Encoding", "gzip"));
         assertThat(complete(response).headers()).extracting(HeaderField::name).doesNotContain("Content-Encoding");
     }
 
     @Test
     void fromOneKibibyteOnABodyIsCompressed() throws Exception {
         Route route = route(many(100));
-        byte[] plain = complete(answer(route, FakeScrapeRequest.get())).body();
+        byte[] plain = complete(answer(route, FakeRequest.get("/metrics"))).body();
         CompleteResponse response =
-                complete(answer(route, FakeScrapeRequest.get().withHeader("Accept-Encoding", "gzip")));
+                complete(answer(route, FakeRequest.get("/metrics").header("Accept-Encoding", "gzip")));
         assertThat(response.headers()).contains(new HeaderField("Content-Encoding", "gzip"));
         assertThat(response.body().length).isLessThan(plain.length / 2);
         assertThat(unzipped(response.body())).isEqualTo(plain);
@@ -88,9 +90,9 @@ class MetricsRouteTest {
     @Test
     void aLargeExpositionIsSentPieceByPiece() throws Exception {
         Route route = route(many(100_000));
-        byte[] plain = drained(answer(route, FakeScrapeRequest.get()));
+        byte[] plain = drained(answer(route, FakeRequest.get("/metrics")));
         assertThat(new String(plain, StandardCharsets.UTF_8)).hasLineCount(2 + 2 + 1 + 100_000);
-        Response zipped = answer(route, FakeScrapeRequest.get().withHeader("Accept-Encoding", "gzip"));
+        Response zipped = answer(route, FakeRequest.get("/metrics").header("Accept-Encoding", "gzip"));
         assertThat(((StreamResponse) zipped).headers()).contains(new HeaderField("Content-Encoding", "gzip"));
         assertThat(unzipped(drained(zipped))).isEqualTo(plain);
     }
@@ -100,7 +102,7 @@ class MetricsRouteTest {
         Route route = route(many(100_000));
         List<StreamResponse> slow = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            StreamResponse response = (StreamResponse) answer(route, FakeScrapeRequest.get());
+            StreamResponse response = (StreamResponse) answer(route, FakeRequest.get("/metrics"));
             response.body().next();
             slow.add(response);
         }
@@ -116,7 +118,7 @@ class MetricsRouteTest {
     @Test
     void openMetricsEndsWithEof() throws Exception {
         Response response =
-                answer(route(SMALL), FakeScrapeRequest.get().withHeader("Accept", "application/openmetrics-text"));
+                answer(route(SMALL), FakeRequest.get("/metrics").header("Accept", "application/openmetrics-text"));
         assertThat(complete(response).headers())
                 .contains(
                         new HeaderField("Content-Type", "application/openmetrics-text; version=1.0.0; charset=utf-8"));
@@ -127,14 +129,15 @@ class MetricsRouteTest {
     @Test
     void onlySelectedMetricsAreWritten() throws Exception {
         MetricFamily other = MetricFamily.gauge("other", "Other.", () -> 2);
-        Response response = answer(route(SMALL, other), FakeScrapeRequest.get("name%5B%5D=other&name[]=nothing"));
+        Response response = answer(route(SMALL, other), FakeRequest.get("/metrics?name%5B%5D=other&name[]=nothing"));
         assertThat(new String(complete(response).body(), StandardCharsets.UTF_8))
                 .isEqualTo("# HELP other Other.\n# TYPE other gauge\nother 2\n");
     }
 
     @Test
     void headCollectsNothing() throws Exception {
-        StreamResponse response = (StreamResponse) answer(route(SMALL), FakeScrapeRequest.head());
+        StreamResponse response = (StreamResponse)
+                answer(route(SMALL), FakeRequest.get("/metrics").withMethod(Method.HEAD));
         assertThat(response.headers())
                 .contains(new HeaderField("Content-Type", "text/plain; version=0.0.4; charset=utf-8"));
         assertThat(response.body().next()).isEmpty();
@@ -145,9 +148,9 @@ class MetricsRouteTest {
     void scrapesThatWaitTogetherShareOneCollection() throws Exception {
         Queue<Runnable> lane = new ArrayDeque<>();
         Route route = route(lane::add, many(100_000));
-        AsyncResponse text = (AsyncResponse) route.handler().handle(FakeScrapeRequest.get());
-        AsyncResponse zipped =
-                (AsyncResponse) route.handler().handle(FakeScrapeRequest.get().withHeader("Accept-Encoding", "gzip"));
+        AsyncResponse text = (AsyncResponse) route.handler().handle(FakeRequest.get("/metrics"));
+        AsyncResponse zipped = (AsyncResponse)
+                route.handler().handle(FakeRequest.get("/metrics").header("Accept-Encoding", "gzip"));
         assertThat(lane).hasSize(1);
         lane.remove().run();
         assertThat(collections).hasValue(1);
@@ -158,7 +161,7 @@ class MetricsRouteTest {
     void aScrapeForWhichTheLaneHasNoTimeIsAnsweredWith503() throws Exception {
         Queue<Runnable> lane = new ArrayDeque<>();
         Route route = route(lane::add, SMALL);
-        FakeScrapeRequest hurried = FakeScrapeRequest.get().withHeader("X-Prometheus-Scrape-Timeout-Seconds", "0.02");
+        FakeRequest hurried = FakeRequest.get("/metrics").header("X-Prometheus-Scrape-Timeout-Seconds", "0.02");
         for (int i = 0; i < 2; i++) {
             AsyncResponse response = (AsyncResponse) route.handler().handle(hurried);
             clock.advance(Duration.ofMillis(20));
@@ -173,7 +176,7 @@ class MetricsRouteTest {
         while (!lane.isEmpty()) {
             lane.remove().run();
         }
-        AsyncResponse next = (AsyncResponse) route.handler().handle(FakeScrapeRequest.get());
+        AsyncResponse next = (AsyncResponse) route.handler().handle(FakeRequest.get("/metrics"));
         lane.remove().run();
         assertThat(complete(finished(next)).status()).isEqualTo(200);
     }
@@ -189,8 +192,9 @@ class MetricsRouteTest {
                     task.run();
                 },
                 SMALL);
-        assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> answer(route, FakeScrapeRequest.get()));
-        assertThat(complete(answer(route, FakeScrapeRequest.get())).status()).isEqualTo(200);
+        assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> answer(route, FakeRequest.get("/metrics")));
+        assertThat(complete(answer(route, FakeRequest.get("/metrics"))).status())
+                .isEqualTo(200);
         assertThat(timer.timers()).isZero();
     }
 
@@ -198,10 +202,10 @@ class MetricsRouteTest {
     void aCollectionThatHasLostItsTicksIsNotJoinedAfterItsTime() throws Exception {
         Queue<Runnable> lane = new ArrayDeque<>();
         Route route = route(lane::add, SMALL);
-        route.handler().handle(FakeScrapeRequest.get());
+        route.handler().handle(FakeRequest.get("/metrics"));
         lane.clear();
         clock.advance(Duration.ofSeconds(10));
-        AsyncResponse next = (AsyncResponse) route.handler().handle(FakeScrapeRequest.get());
+        AsyncResponse next = (AsyncResponse) route.handler().handle(FakeRequest.get("/metrics"));
         lane.remove().run();
         assertThat(complete(finished(next)).status()).isEqualTo(200);
     }
@@ -214,7 +218,7 @@ class MetricsRouteTest {
                 },
                 SMALL);
         assertThatExceptionOfType(ProblemException.class)
-                .isThrownBy(() -> route.handler().handle(FakeScrapeRequest.get()))
+                .isThrownBy(() -> route.handler().handle(FakeRequest.get("/metrics")))
                 .satisfies(e -> assertThat(e.problem().headers()).contains(new HeaderField("Retry-After", "1")));
     }
 
@@ -224,7 +228,7 @@ class MetricsRouteTest {
 
         for (int i = 0; i < 3; i++) {
             assertThatExceptionOfType(CompletionException.class)
-                    .isThrownBy(() -> answer(route, FakeScrapeRequest.get()))
+                    .isThrownBy(() -> answer(route, FakeRequest.get("/metrics")))
                     .withMessageContaining("too little memory");
         }
         assertThat(log.lines())
@@ -236,7 +240,7 @@ class MetricsRouteTest {
 
     @Test
     void aLackOfMemoryAfterTheFirstPieceIsLoggedAsThat() throws Exception {
-        Response response = answer(route(many(100_000), withoutMemoryWhileWritten()), FakeScrapeRequest.get());
+        Response response = answer(route(many(100_000), withoutMemoryWhileWritten()), FakeRequest.get("/metrics"));
 
         assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> drained(response));
         assertThat(log.lines()).singleElement().asString().contains("out of memory (Java heap space)");
@@ -251,7 +255,7 @@ class MetricsRouteTest {
             throw new OutOfMemoryError();
         });
 
-        byte[] body = complete(answer(route(collecting, repairing, SMALL), FakeScrapeRequest.get()))
+        byte[] body = complete(answer(route(collecting, repairing, SMALL), FakeRequest.get("/metrics")))
                 .body();
 
         assertThat(new String(body, StandardCharsets.UTF_8)).endsWith("\nsmall 1\n");
@@ -268,7 +272,7 @@ class MetricsRouteTest {
         }));
 
         for (int i = 0; i < 3; i++) {
-            answer(route, FakeScrapeRequest.get());
+            answer(route, FakeRequest.get("/metrics"));
         }
 
         assertThat(log.lines()).hasSize(2).last().asString().contains("out of memory");
@@ -321,7 +325,7 @@ class MetricsRouteTest {
         return MetricFamily.ofEach(MetricType.GAUGE, "many", "Many.", () -> labels, each -> each, each -> 1);
     }
 
-    private static Response answer(Route route, FakeScrapeRequest request) throws Exception {
+    private static Response answer(Route route, FakeRequest request) throws Exception {
         Response response = route.handler().handle(request);
         return response instanceof AsyncResponse later ? finished(later) : response;
     }

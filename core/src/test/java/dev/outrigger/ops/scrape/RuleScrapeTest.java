@@ -9,6 +9,7 @@ import dev.outrigger.metrics.JmxRule;
 import dev.outrigger.metrics.JmxRules;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.metrics.MetricType;
+import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -262,10 +263,10 @@ class RuleScrapeTest {
 
     private String shortScrape() throws Exception {
         return scrapes.await(
-                scrapes.send(FakeScrapeRequest.get().withHeader("X-Prometheus-Scrape-Timeout-Seconds", "0.15")));
+                scrapes.send(FakeRequest.get("/metrics").header("X-Prometheus-Scrape-Timeout-Seconds", "0.15")));
     }
 
     private String scrapeOf(String name) throws Exception {
-        return scrapes.await(scrapes.send(FakeScrapeRequest.get("name%5B%5D=" + name)));
+        return scrapes.await(scrapes.send(FakeRequest.get("/metrics?name%5B%5D=" + name)));
     }
 }

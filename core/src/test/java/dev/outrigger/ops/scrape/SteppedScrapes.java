@@ -9,6 +9,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.collect.CollectionRun;
+import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.ManualScheduler;
 import dev.outrigger.testing.ManualClock;
@@ -73,18 +74,18 @@ final class SteppedScrapes implements LaneExecutor {
         }
     }
 
-    CompletableFuture<Response> send(FakeScrapeRequest request) throws Exception {
+    CompletableFuture<Response> send(FakeRequest request) throws Exception {
         return ((AsyncResponse) route.handler().handle(request)).stage().toCompletableFuture();
     }
 
     void sendAndDisconnect() throws Exception {
-        ((AsyncResponse) route.handler().handle(FakeScrapeRequest.get()))
+        ((AsyncResponse) route.handler().handle(FakeRequest.get("/metrics")))
                 .onDisconnect()
                 .run();
     }
 
     String scrape() throws Exception {
-        return await(send(FakeScrapeRequest.get()));
+        return await(send(FakeRequest.get("/metrics")));
     }
 
     /** Lets time pass until there is a response, and returns its body. */

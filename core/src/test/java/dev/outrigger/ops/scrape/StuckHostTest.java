@@ -15,6 +15,7 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.PrometheusSource;
 import dev.outrigger.metrics.SimpleclientSource;
+import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.testing.LogCapture;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
@@ -144,7 +145,7 @@ class StuckHostTest {
         AtomicInteger value = new AtomicInteger();
         scrapes.serve(source(
                 "s", MetricFamily.gauge("n", "", value::incrementAndGet), MetricFamily.gauge("stuck", "", this::read)));
-        scrapes.send(FakeScrapeRequest.get());
+        scrapes.send(FakeRequest.get("/metrics"));
         scrapes.pass(ofSeconds(5));
         assertThat(scrapes.scrape()).contains("\nn 1\n");
         assertThat(scrapes.scrape()).contains("\nn 2\n");
@@ -172,7 +173,7 @@ class StuckHostTest {
     @Test
     void aHurriedScraperGetsItsValuesIfTheCollectionEndsJustThen() throws Exception {
         scrapes.serve(FINE, source("s", MetricFamily.gauge("stuck", "", this::read)));
-        scrapes.send(FakeScrapeRequest.get());
+        scrapes.send(FakeRequest.get("/metrics"));
         CompletableFuture<Response> hurried = scrapes.send(withTimeout("2"));
         scrapes.pass(ofMillis(1_475));
         scrapes.clock.advance(ofMillis(25));
@@ -192,7 +193,7 @@ class StuckHostTest {
     @Test
     void aCollectionEndsQuietlyWhenTheLaneIsClosed() throws Exception {
         scrapes.serve(source("s", MetricFamily.gauge("stuck", "", this::read)));
-        scrapes.send(FakeScrapeRequest.get());
+        scrapes.send(FakeRequest.get("/metrics"));
         scrapes.pass(ofMillis(25));
         scrapes.closed = true;
         scrapes.pass(ofSeconds(10));
@@ -241,11 +242,11 @@ class StuckHostTest {
     void aFamilyIsReadOnlyIfAScraperAsksForIt() throws Exception {
         locked.set(false);
         scrapes.serve(source("s", MetricFamily.gauge("costly", "", this::read)), slow("slow", ofSeconds(1)));
-        assertThat(scrapes.await(scrapes.send(FakeScrapeRequest.get("name[]=slow"))))
+        assertThat(scrapes.await(scrapes.send(FakeRequest.get("/metrics?name[]=slow"))))
                 .contains("slow 1\n");
         assertThat(calls).hasValue(0);
 
-        scrapes.send(FakeScrapeRequest.get("name[]=slow"));
+        scrapes.send(FakeRequest.get("/metrics?name[]=slow"));
         scrapes.pass(ofMillis(500));
         assertThat(scrapes.scrape()).contains("\ncostly 1\n", "\nslow 1\n", errors("s", 0));
     }
@@ -430,8 +431,8 @@ class StuckHostTest {
                 .build());
     }
 
-    private static FakeScrapeRequest withTimeout(String seconds) {
-        return FakeScrapeRequest.get().withHeader(ScrapeRequest.TIMEOUT_HEADER, seconds);
+    private static FakeRequest withTimeout(String seconds) {
+        return FakeRequest.get("/metrics").header(ScrapeRequest.TIMEOUT_HEADER, seconds);
     }
 
     private static MetricFamily gauge(String name) {
