@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,11 +72,7 @@ class ForeignBackupsTest {
     private void copyVolume(String from, String to) throws IOException {
         Path source = directory.resolve(from);
         FileTree.delete(directory.resolve(to));
-        try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, directory.resolve(to).resolve(source.relativize(file)));
-            }
-        }
+        TestFiles.copy(source, directory.resolve(to));
     }
 
     /** Returns a node on a clone of the volume, which has not started yet. */

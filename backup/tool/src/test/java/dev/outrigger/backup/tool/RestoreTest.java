@@ -13,7 +13,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestModes;
-import java.io.IOException;
+import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -272,23 +272,12 @@ class RestoreTest extends RestoreTestBase {
     void aMountPointCanHoldTablesButCannotBeOne() throws Exception {
         backUp("one", "data");
         backUp("several", "orders");
-        String volume = Files.createDirectories(data("")).toString();
-        assumeTrue(succeeds("mount", "-t", "tmpfs", "-o", "size=1m", "none", volume));
-        try {
+        TmpfsMount mount = TmpfsMount.mountOrSkip(Files.createDirectories(data("")), "size=1m");
+        try (mount) {
             restore("one --one-table").failed(ExitCode.USAGE, "is a mount point", "Give a directory within");
             assertThat(data("")).isEmptyDirectory();
 
             restore("several").succeeded();
-        } finally {
-            assertThat(succeeds("umount", volume)).isTrue();
-        }
-    }
-
-    private static boolean succeeds(String... command) throws InterruptedException {
-        try {
-            return Run.of(new ProcessBuilder(command)).code() == 0;
-        } catch (IOException e) {
-            return false;
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,14 +74,9 @@ class RestrictedFileSystemTest extends RestoreTestBase {
     }
 
     private void mounted(String name, String options, Executable test) throws Throwable {
-        String directory = Files.createDirectory(home.resolve(name)).toString();
-        assumeTrue(Run.of(new ProcessBuilder("env", "mount", "-t", "tmpfs", "-o", options, "none", directory))
-                        .code()
-                == 0);
-        try {
+        TmpfsMount mount = TmpfsMount.mountOrSkip(Files.createDirectory(home.resolve(name)), options);
+        try (mount) {
             test.execute();
-        } finally {
-            Run.of(new ProcessBuilder("umount", directory)).succeeded();
         }
     }
 

@@ -8,7 +8,7 @@ import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
 import dev.outrigger.example.kv.observe.WorkerPoolCheck;
 import dev.outrigger.testing.RespConnection;
-import dev.outrigger.testing.Running;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodePageTest {
 
     private Path data;
-    private boolean mounted;
+    private TmpfsMount mount;
 
     /** Each test leaves it without a fault. */
     private NodeProcess node;
@@ -38,7 +38,7 @@ class NodePageTest {
     void start(@TempDir Path directory) throws IOException {
         browser = Browser.start();
         data = Files.createDirectory(directory.resolve("data"));
-        mounted = run("mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", data.toString());
+        mount = TmpfsMount.mount(data, "size=128m");
         node = NodeProcess.launch(directory, List.of(Debugger.OPTION), List.of())
                 .awaitReadiness();
         node.post("/api/v1/backup", "{\"backup_id\":\"last\",\"location\":\"file://" + data.resolve("backups") + "\"}");
@@ -49,16 +49,12 @@ class NodePageTest {
         if (node != null) {
             node.close();
         }
-        if (mounted) {
-            run("umount", data.toString());
+        if (mount != null) {
+            mount.close();
         }
         if (browser != null) {
             browser.close();
         }
-    }
-
-    private static boolean run(String... command) {
-        return Running.toEnd(List.of(command), "").code() == 0;
     }
 
     @BeforeEach
@@ -74,7 +70,7 @@ class NodePageTest {
 
     @Test
     void aFullDiskIsNamedWithWhatToDo() throws IOException {
-        assumeTrue(mounted, "not root");
+        assumeTrue(mount.isMounted(), "not root");
         Path ballast = data.resolve("ballast");
         fill(ballast);
         assertFirstScreen("full-disk", "is not ready for traffic", "kv-node", "disk", "Free space");

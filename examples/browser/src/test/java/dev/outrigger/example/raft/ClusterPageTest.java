@@ -9,6 +9,7 @@ import dev.outrigger.example.browser.Screen;
 import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Running;
 import dev.outrigger.testing.Timings;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ class ClusterPageTest {
     /** The data directory of n3, on a small disk of its own. */
     private Path disk;
 
-    private boolean mounted;
+    private TmpfsMount mount;
 
     /** Each test leaves it without a fault. */
     private ClusterProcesses cluster;
@@ -48,7 +49,7 @@ class ClusterPageTest {
     void start(@TempDir Path directory) throws IOException {
         browser = Browser.start();
         disk = Files.createDirectories(directory.resolve("data").resolve("n3"));
-        mounted = run("mount", "-t", "tmpfs", "-o", "size=256m", "tmpfs", disk.toString());
+        mount = TmpfsMount.mount(disk, "size=256m");
         cluster = ClusterProcesses.ofThreeLinked(directory);
         proveABackup();
     }
@@ -74,8 +75,8 @@ class ClusterPageTest {
         if (cluster != null) {
             cluster.close();
         }
-        if (mounted) {
-            run("umount", disk.toString());
+        if (mount != null) {
+            mount.close();
         }
         if (browser != null) {
             browser.close();
@@ -201,7 +202,7 @@ class ClusterPageTest {
 
     @Test
     void aFullDiskIsNamedWithWhatToDo() throws IOException {
-        assumeTrue(mounted, "not root");
+        assumeTrue(mount.isMounted(), "not root");
         Path ballast = disk.resolve("ballast");
         run("dd", "if=/dev/zero", "of=" + ballast, "bs=64k"); // until the disk is full
         assertFirstScreen(

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.outrigger.example.kv.observe.WorkerPoolCheck;
 import dev.outrigger.testing.FaultTable;
 import dev.outrigger.testing.RespConnection;
-import dev.outrigger.testing.Running;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -33,7 +33,8 @@ final class FaultsTest {
 
     private static Path data;
     private static Path state;
-    private static boolean mounted;
+    private static TmpfsMount dataMount;
+    private static TmpfsMount stateMount;
     private static OpensslCertificates certificates;
 
     /** Each test leaves it without a fault. */
@@ -43,13 +44,10 @@ final class FaultsTest {
     static void start() throws IOException {
         data = Files.createDirectory(directory.resolve("data"));
         state = data.resolve("ops");
-        mounted = mount("size=128m", data) && mount("size=1m", Files.createDirectory(state));
+        dataMount = TmpfsMount.mount(data, "size=128m");
+        stateMount = TmpfsMount.mount(Files.createDirectory(state), "size=1m");
         certificates = new OpensslCertificates(directory);
         startNode();
-    }
-
-    private static boolean mount(String options, Path where) {
-        return run("mount", "-t", "tmpfs", "-o", options, "tmpfs", where.toString());
     }
 
     private static void startNode() {
@@ -69,13 +67,13 @@ final class FaultsTest {
         if (node != null) {
             node.close();
         }
-        run("umount", state.toString());
-        run("umount", data.toString());
+        stateMount.close();
+        dataMount.close();
     }
 
     @Test
     void aFullDiskNeedsSpace() throws IOException {
-        assumeTrue(mounted, "not root");
+        assumeTrue(dataMount.isMounted() && stateMount.isMounted(), "not root");
         FaultTable.Row row = FaultTable.row("full disk");
         int logged = node.log().length();
         Path ballast = data.resolve("ballast");
@@ -89,7 +87,7 @@ final class FaultsTest {
 
     @Test
     void aFullStateDirectoryNeedsSpace() throws IOException {
-        assumeTrue(mounted, "not root");
+        assumeTrue(dataMount.isMounted() && stateMount.isMounted(), "not root");
         FaultTable.Row row = FaultTable.row("full state directory");
         int logged = node.log().length();
         Path ballast = state.resolve("ballast");
@@ -171,10 +169,6 @@ final class FaultsTest {
             }
             assertThat(node.get("/api/v1/status").body()).contains("\"message\":\"All is well\"");
         });
-    }
-
-    private static boolean run(String... command) {
-        return Running.toEnd(List.of(command), "").code() == 0;
     }
 
     /** Writes to a file until its disk is full. */

@@ -5,12 +5,11 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.testing.RespConnection;
-import dev.outrigger.testing.Running;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,20 +29,18 @@ final class FullDiskTest {
     private Path directory;
 
     private Path disk;
+    private TmpfsMount mount;
 
     @BeforeEach
     void mount() throws IOException {
         disk = Files.createDirectory(directory.resolve("data"));
-        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", disk.toString()), "not root");
+        mount = TmpfsMount.mount(disk, "size=128m");
+        assumeTrue(mount.isMounted(), "not root");
     }
 
     @AfterEach
     void unmount() {
-        run("umount", disk.toString());
-    }
-
-    private static boolean run(String... command) {
-        return Running.toEnd(List.of(command), "").code() == 0;
+        mount.close();
     }
 
     @Test

@@ -2,12 +2,10 @@ package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.outrigger.testing.TestFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +45,7 @@ final class PausedWriterTest {
             assertThat(exists(location, ID + "-cluster-metadata.json")).isFalse();
 
             Path copy = Files.createDirectory(directory.resolve("second"));
-            copy(volume.resolve("data"), copy.resolve("data"));
+            TestFiles.copy(volume.resolve("data"), copy.resolve("data"));
             try (NodeProcess second = NodeProcess.start(copy, options.toArray(String[]::new))) {
                 NodeJobs.awaitAll(second);
                 assertThat(location.listed())
@@ -78,17 +76,5 @@ final class PausedWriterTest {
                         .object("verification")
                         .string("status"))
                 .isEqualTo("fine");
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            files.forEach(file -> {
-                try {
-                    Files.copy(file, to.resolve(from.relativize(file).toString()));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        }
     }
 }

@@ -2,16 +2,14 @@ package dev.outrigger.example.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.outrigger.testing.Running;
 import dev.outrigger.testing.S3Proxy;
 import dev.outrigger.testing.StressRun;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -49,16 +47,10 @@ final class UnusableLocationTest {
     @Test
     @EnabledOnOs(OS.LINUX) // It mounts a tmpfs.
     void aReadOnlyDirectory() throws IOException {
-        String root = Files.createDirectory(directory.resolve("backups")).toString();
-        assumeTrue(
-                Running.toEnd(List.of("mount", "-t", "tmpfs", "-o", "ro", "none", root), "")
-                                .code()
-                        == 0,
-                "this process may not mount");
-        try {
+        Path root = Files.createDirectory(directory.resolve("backups"));
+        TmpfsMount mount = TmpfsMount.mountOrSkip(root, "ro");
+        try (mount) {
             assertNamed("the file system is read-only", "OUTRIGGER_BACKUP_ROOTS=" + root);
-        } finally {
-            Running.toEnd(List.of("umount", root), "");
         }
     }
 

@@ -67,6 +67,20 @@ public final class TestFiles {
         return 1024 * Long.parseLong(output.substring(0, output.indexOf('\t')));
     }
 
+    /** Copies a directory with all that is below it. The copy of an open store is what a crash would leave. */
+    public static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> found = Files.walk(from)) {
+            for (Path path : found.toList()) {
+                Path copy = to.resolve(from.relativize(path));
+                if (Files.isDirectory(path)) {
+                    Files.createDirectories(copy);
+                } else {
+                    Files.copy(path, copy);
+                }
+            }
+        }
+    }
+
     public static void link(Path from, Path to) throws IOException {
         for (String file : contents(from).keySet()) {
             Files.createDirectories(to.resolve(file).getParent());

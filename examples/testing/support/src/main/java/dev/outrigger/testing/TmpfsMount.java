@@ -1,9 +1,11 @@
 package dev.outrigger.testing;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 
 /** A separate in-memory file system, if this process may mount one. */
 public final class TmpfsMount implements AutoCloseable {
@@ -21,9 +23,20 @@ public final class TmpfsMount implements AutoCloseable {
      *
      * @param options of the file system, such as {@code size=1m,nr_inodes=16}
      */
-    public static TmpfsMount mount(Path directory, String options) throws InterruptedException {
-        boolean mounted = run("mount", "-t", "tmpfs", "-o", options, "none", directory.toString()) == 0;
-        return new TmpfsMount(directory, mounted);
+    public static TmpfsMount mount(Path directory, String options) {
+        List<String> command = List.of("mount", "-t", "tmpfs", "-o", options, "none", directory.toString());
+        try {
+            return new TmpfsMount(directory, Running.toEnd(command, "").code() == 0);
+        } catch (UncheckedIOException e) { // This system has no such program.
+            return new TmpfsMount(directory, false);
+        }
+    }
+
+    /** Mounts a file system, or skips the calling test if this process may not. */
+    public static TmpfsMount mountOrSkip(Path directory, String options) {
+        TmpfsMount mount = mount(directory, options);
+        assumeTrue(mount.isMounted(), "this process may not mount a file system");
+        return mount;
     }
 
     /** Tells whether the file system is mounted. */
@@ -32,31 +45,10 @@ public final class TmpfsMount implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        try {
-            if (mounted && run("umount", directory.toString()) != 0) {
-                throw new IOException("still mounted: " + directory);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Runs a program. A missing program counts as failed. */
-    private static int run(String... command) throws InterruptedException {
-        boolean there = Stream.of("/bin/", "/usr/bin/", "/sbin/")
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory + command[0])));
-        if (!there) {
-            return -1;
-        }
-        try {
-            return new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
-        } catch (IOException e) {
-            return -1;
+    public void close() {
+        if (mounted) {
+            Running.Outcome outcome = Running.toEnd(List.of("umount", directory.toString()), "");
+            assertThat(outcome.code()).as(outcome.output()).isZero();
         }
     }
 }

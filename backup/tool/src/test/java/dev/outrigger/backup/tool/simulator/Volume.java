@@ -1,9 +1,9 @@
 package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -94,10 +94,8 @@ final class Volume {
 
     /** Takes a snapshot, which is what a crash at this moment would leave. */
     Volume copyTo(Path target) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, target.resolve(directory.relativize(file)));
-            }
+        try {
+            TestFiles.copy(directory, target);
         } catch (NoSuchFileException | UncheckedIOException e) { // A stalled job has just recorded its progress.
             FileTree.delete(target);
             return copyTo(target);

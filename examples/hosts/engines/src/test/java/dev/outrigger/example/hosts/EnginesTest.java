@@ -2,10 +2,10 @@ package dev.outrigger.example.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
+import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -114,8 +114,8 @@ class EnginesTest {
     void anEngineOnAMountPointIsToldAtTheStartAndIsRestoredIntoASubdirectory() throws Throwable {
         Engine engine = new RocksDbEngine();
         Path volume = Files.createDirectory(directory.resolve("volume"));
-        assumeTrue(run("mount", "-t", "tmpfs", "none", volume.toString()), "this process may not mount a file system");
-        try {
+        TmpfsMount mount = TmpfsMount.mountOrSkip(volume, "rw");
+        try (mount) {
             asOneTable(engine, volume, 100, node -> {
                 await().untilAsserted(() -> assertThat(node.get("/api/v1/status"))
                         .contains("\"health\":\"degraded\"", "'volume' is a mount point", "a new directory"));
@@ -126,8 +126,6 @@ class EnginesTest {
             asOneTable(engine, rocks, 1, node -> node.restore(0, "data", "data"));
 
             assertThat(engine.check(rocks)).isEqualTo(100);
-        } finally {
-            assertThat(run("umount", volume.toString())).isTrue();
         }
     }
 
@@ -183,9 +181,5 @@ class EnginesTest {
                 open.get().close();
             }
         }
-    }
-
-    private static boolean run(String... command) throws Exception {
-        return new ProcessBuilder(command).start().waitFor() == 0;
     }
 }

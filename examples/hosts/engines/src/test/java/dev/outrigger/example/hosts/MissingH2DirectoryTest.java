@@ -7,6 +7,7 @@ import dev.outrigger.backup.Backups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.testing.TestFiles;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,11 +20,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -83,10 +82,7 @@ class MissingH2DirectoryTest {
         if (slip.equals("moved")) {
             Files.move(orders, directory.resolve("elsewhere"));
         } else {
-            try (Stream<Path> all = Files.walk(orders)) {
-                all.sorted(Comparator.reverseOrder())
-                        .forEach(file -> assertThat(file.toFile().delete()).isTrue());
-            }
+            TestFiles.remove(orders);
         }
 
         restore(ORDERS);

@@ -14,6 +14,7 @@ import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -438,7 +439,7 @@ class StoreBackupsTest {
 
     private OpenStore killed() throws IOException {
         Path copy = copies.resolve("killed");
-        Directories.copy(directory.resolve("data"), copy);
+        TestFiles.copy(directory.resolve("data"), copy);
         return OpenStore.in(copy);
     }
 

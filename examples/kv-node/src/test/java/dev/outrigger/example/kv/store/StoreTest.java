@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.example.kv.store.StoreException.Reason;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,7 +122,7 @@ class StoreTest {
         try (OpenStore opened = OpenStore.in(directory)) {
             IntStream.range(0, 500)
                     .forEach(n -> opened.store().set(bytes("k" + n), bytes("v" + n), SetCondition.ALWAYS));
-            Directories.copy(
+            TestFiles.copy(
                     directory,
                     copies.resolve("at-the-kill")); // a copy of the disk without closing or flushing the store
         }

@@ -10,6 +10,7 @@ import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -224,7 +225,7 @@ class TableCrashTest {
 
     private OpenStore kill() throws Exception {
         Path copy = copies.resolve("killed");
-        Directories.copy(directory, copy);
+        TestFiles.copy(directory, copy);
         return OpenStore.in(copy);
     }
 
