@@ -91,7 +91,7 @@ class ReplacementPageTest {
         browser.click("Restore");
         browser.await(() -> browser.text("#job").contains("completed"));
         browser.lookAt("job");
-        assertThat(ask("GET greeting")).as("the length of hello").isEqualTo("$5");
+        assertThat(ask("GET greeting")).isEqualTo("hello");
 
         browser.click("Overview");
         browser.await(() -> browser.count("#facts a") == 2 && browser.count("#replacement") == 0);

@@ -104,7 +104,7 @@ class NodeTest {
         closer.interrupt(); // ends the drain early
         closer.join();
         assertThatThrownBy(() -> resp(running, "PING\r\n")).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> get(running, "/ready")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> get(running, "/ready")).hasCauseInstanceOf(IOException.class);
     }
 
     @Test
