@@ -14,6 +14,7 @@ import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

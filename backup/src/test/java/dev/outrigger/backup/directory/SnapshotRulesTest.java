@@ -18,6 +18,8 @@ import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.testing.LogCapture;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -189,7 +191,7 @@ class SnapshotRulesTest {
 
     @Test
     void theLogSaysOnceWhyATableWasClosed() throws Exception {
-        LogCapture log = LogCapture.at(Level.INFO);
+        LogCapture log = LogCapture.of("outrigger.backup", Level.INFO);
         try (log;
                 DirectoryTables tables = locking().open()) {
             for (int i = 0; i < 2; i++) {

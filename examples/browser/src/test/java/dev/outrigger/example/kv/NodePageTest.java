@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
 import dev.outrigger.example.kv.observe.WorkerPoolCheck;
-import dev.outrigger.testing.Running;
+import dev.outrigger.testing.RespConnection;
+import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodePageTest {
 
     private Path data;
-    private boolean mounted;
+    private TmpfsMount mount;
 
     /** Each test leaves it without a fault. */
     private NodeProcess node;
@@ -37,7 +38,7 @@ class NodePageTest {
     void start(@TempDir Path directory) throws IOException {
         browser = Browser.start();
         data = Files.createDirectory(directory.resolve("data"));
-        mounted = run("mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", data.toString());
+        mount = TmpfsMount.mount(data, "size=128m");
         node = NodeProcess.launch(directory, List.of(Debugger.OPTION), List.of())
                 .awaitReadiness();
         node.post("/api/v1/backup", "{\"backup_id\":\"last\",\"location\":\"file://" + data.resolve("backups") + "\"}");
@@ -48,16 +49,12 @@ class NodePageTest {
         if (node != null) {
             node.close();
         }
-        if (mounted) {
-            run("umount", data.toString());
+        if (mount != null) {
+            mount.close();
         }
         if (browser != null) {
             browser.close();
         }
-    }
-
-    private static boolean run(String... command) {
-        return Running.toEnd(List.of(command), "").code() == 0;
     }
 
     @BeforeEach
@@ -73,7 +70,7 @@ class NodePageTest {
 
     @Test
     void aFullDiskIsNamedWithWhatToDo() throws IOException {
-        assumeTrue(mounted, "not root");
+        assumeTrue(mount.isMounted(), "not root");
         Path ballast = data.resolve("ballast");
         fill(ballast);
         assertFirstScreen("full-disk", "is not ready for traffic", "kv-node", "disk", "Free space");
@@ -187,9 +184,7 @@ class NodePageTest {
     }
 
     private void drop(String table) {
-        try (RespConnection client = new RespConnection(node.respPort())) {
-            assertThat(client.ask("kv.drop " + table)).isEqualTo("+OK");
-        }
+        assertThat(RespConnection.askOnce(node.respPort(), "kv.drop " + table)).isEqualTo("+OK");
     }
 
     /** Checks that a person who neither scrolls nor clicks can read all of this. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.browser.Browser;
 import dev.outrigger.example.browser.Screen;
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -49,9 +50,7 @@ class ReplacementPageTest {
     }
 
     private String ask(String command) {
-        try (RespConnection client = new RespConnection(node.respPort())) {
-            return client.ask(command);
-        }
+        return RespConnection.askOnce(node.respPort(), command);
     }
 
     @AfterEach
@@ -92,7 +91,7 @@ class ReplacementPageTest {
         browser.click("Restore");
         browser.await(() -> browser.text("#job").contains("completed"));
         browser.lookAt("job");
-        assertThat(ask("GET greeting")).as("the length of hello").isEqualTo("$5");
+        assertThat(ask("GET greeting")).isEqualTo("hello");
 
         browser.click("Overview");
         browser.await(() -> browser.count("#facts a") == 2 && browser.count("#replacement") == 0);

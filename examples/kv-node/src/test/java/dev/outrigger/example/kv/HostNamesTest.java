@@ -16,11 +16,9 @@ import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.testing.Http;
+import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +63,7 @@ class HostNamesTest {
         return new AdminClient(sidecar.address().getPort());
     }
 
-    private static List<String> warnings(CapturedLog log) {
+    private static List<String> warnings(LogCapture log) {
         return log.text()
                 .lines()
                 .filter(line -> line.startsWith("WARN outrigger.sidecar"))
@@ -76,7 +74,7 @@ class HostNamesTest {
     @ValueSource(strings = {"backup-latest", "backup-locations", "backup-replacement"})
     void theHostKeepsItsCheck(String name) {
         builder.install(backups).check(name, CheckOptions.readiness().nonCritical(), HostNamesTest::ofTheHost);
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 OpsSidecar sidecar = builder.start()) {
             AdminClient client = client(sidecar);
 
@@ -152,7 +150,7 @@ class HostNamesTest {
         } else {
             builder.route(HOSTS_GET).install(backups);
         }
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 OpsSidecar sidecar = builder.start()) {
             AdminClient client = client(sidecar);
 
@@ -189,10 +187,7 @@ class HostNamesTest {
     }
 
     private static int anonymousGet(OpsSidecar sidecar, String path) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + sidecar.address().getPort() + path);
-        return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
-                .statusCode();
+        return Http.get(sidecar.address().getPort(), path).statusCode();
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.settings.Settings;
+import dev.outrigger.testing.LogCapture;
+import dev.outrigger.testing.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +49,7 @@ class WaitForRestoreTest {
 
     @Test
     void withoutThatNameANewNodeSaysThatItCannotWait() throws Exception {
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 Node node = node("new", Map.of(WAIT, "true", "backup-roots", root()))) {
             node.start();
 
@@ -61,7 +63,7 @@ class WaitForRestoreTest {
             node.start();
         }
         String id = NodeId.load(directory.resolve("data")).orElseThrow();
-        try (CapturedLog log = new CapturedLog();
+        try (LogCapture log = LogCapture.ofRoot();
                 Node node = node("data", Map.of(WAIT, "true"))) {
             node.start();
 
@@ -83,8 +85,6 @@ class WaitForRestoreTest {
     }
 
     private static String ask(RunningNode node, String command) {
-        try (RespConnection connection = new RespConnection(node.respAddress().getPort())) {
-            return connection.ask(command);
-        }
+        return RespConnection.askOnce(node.respAddress().getPort(), command);
     }
 }
