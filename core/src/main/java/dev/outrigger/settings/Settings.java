@@ -212,7 +212,7 @@ public final class Settings {
         String message = value.name + ": '" + shown + "' (expected: " + expected + ")";
         boolean addsCause =
                 detail == Detail.OF_PARSER_WITHOUT_VALUE || (detail == Detail.OF_PARSER && shown.equals(value.text));
-        if (addsCause && cause instanceof InvalidValueException) {
+        if (addsCause && cause != null && InvalidValueException.isForOperators(cause)) {
             message += "; " + cause.getMessage();
         }
         return new IllegalArgumentException(value.place + visible(message), cause);

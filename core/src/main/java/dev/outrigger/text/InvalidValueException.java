@@ -4,17 +4,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a value in words that an operator can act on: {@code port: -1 (expected: 0 to 65535)}. If the parser of a setting throws it, the error
- * of the setting may repeat its message. It never repeats that of another {@link IllegalArgumentException}, which may be meant for programmers.
+ * of the setting may repeat its message.
  */
 public class InvalidValueException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
+
+    /** These words are a format and must not change: the parsers of hosts write them too, since they cannot throw this type. */
+    private static final String EXPECTED = "(expected: ";
 
     public InvalidValueException(String found, String expected) {
         this(found, expected, null);
     }
 
     public InvalidValueException(String found, String expected, @Nullable Throwable cause) {
-        super(found + " (expected: " + expected + ")", cause);
+        super(found + " " + EXPECTED + expected + ")", cause);
+    }
+
+    /** Tells whether the error of a parser has this format. Other messages may be meant for programmers. */
+    public static boolean isForOperators(Throwable error) {
+        return String.valueOf(error.getMessage()).contains(EXPECTED);
     }
 }

@@ -22,16 +22,19 @@ class SettingsTest {
     private Path directory;
 
     @Test
-    void theTypeOfAParsersErrorDecidesWhetherItIsRepeated() {
+    void theErrorOfAParserIsRepeatedIfItSaysWhatIsExpected() {
         Settings settings = Settings.of(Map.of("host-names", "a,b", "port", "b"));
         Consumer<String> forOperators = text -> {
             throw new InvalidValueException("b", "c");
         };
-        Consumer<String> forProgrammers = text -> {
+        Consumer<String> forProgrammers = Integer::parseInt;
+        Consumer<String> ofAHost = text -> {
             throw new IllegalArgumentException("b (expected: c)");
         };
 
         assertThatThrownBy(() -> settings.ifSet(Setting.HOST_NAMES, forOperators))
+                .hasMessageEndingWith("commas); b (expected: c)");
+        assertThatThrownBy(() -> settings.ifSet(Setting.HOST_NAMES, ofAHost))
                 .hasMessageEndingWith("commas); b (expected: c)");
         assertThatThrownBy(() -> settings.ifSet(Setting.HOST_NAMES, forProgrammers))
                 .hasMessageEndingWith("commas)");
