@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.context;
 
+import dev.outrigger.log.Log;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
  */
 public final class BackgroundCall<T> {
 
+    private static final Log LOG = Log.of("outrigger.backup");
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Executor executor;
@@ -55,7 +57,15 @@ public final class BackgroundCall<T> {
         if (closed || isRunning()) {
             return false;
         }
-        FutureTask<T> next = new FutureTask<>(() -> latest = question.get());
+        FutureTask<T> next = new FutureTask<>(() -> {
+            try {
+                latest = question.get();
+                return latest;
+            } catch (RuntimeException | Error e) {
+                LOG.warn("A background call has failed unexpectedly", e); // Most owners never await the call.
+                throw e;
+            }
+        });
         executor.execute(next);
         call = next;
         return true;
