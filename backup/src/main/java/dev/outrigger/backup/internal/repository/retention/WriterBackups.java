@@ -58,6 +58,8 @@ public final class WriterBackups {
     /** One instance of each name: a thousand backups of a thousand tables would need a million. */
     private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
 
+    private volatile Optional<BackupContents> lastRead = Optional.empty();
+
     private final List<Listed> unused = new ArrayList<>();
 
     /** Whether each series with an unverified backup was marked as damaged when the backups were read. */
@@ -371,7 +373,9 @@ public final class WriterBackups {
         List<TableName> tables =
                 backup.get().tables().stream().map(this::shared).toList();
         Optional<Set<TableName>> damaged = verifications.damagedTables(tables, checks(manifest.id()));
-        return Optional.of(new Summary(backup.get().withTables(tables), damaged, stored));
+        BackupContents contents = backup.get().withTables(tables).sharingWith(lastRead.orElse(backup.get()));
+        lastRead = Optional.of(contents);
+        return Optional.of(new Summary(contents, damaged, stored));
     }
 
     private TableName shared(TableName name) {
