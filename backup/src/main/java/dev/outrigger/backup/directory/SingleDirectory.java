@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.NodePhrase;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
@@ -40,8 +41,7 @@ final class SingleDirectory extends DataDirectory {
     /** As in Linux. */
     private static final int MAX_LINKS = 40;
 
-    private static final String USE_SUBDIRECTORY = "Stop the node, move the files of the engine into a new directory"
-            + " within the present one, and start the node with that directory. The backups stay valid";
+    private static final String USE_SUBDIRECTORY = NodePhrase.USE_SUBDIRECTORY + ". The backups stay valid";
 
     private final Path directory;
 
@@ -265,7 +265,7 @@ final class SingleDirectory extends DataDirectory {
         // Relative paths would lead the engine to the old files, which the restore then deletes.
         return ReservedDirectories.realPath(Path.of("").toAbsolutePath()).startsWith(directory)
                 ? Optional.of(RestoreObstacle.of(
-                        TABLE, "it holds the working directory of the process", "Start the node in another directory"))
+                        TABLE, "it holds the working directory of the process", NodePhrase.START_ELSEWHERE.toString()))
                 : Optional.empty();
     }
 

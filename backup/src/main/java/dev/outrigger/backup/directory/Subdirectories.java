@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.NodePhrase;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class Subdirectories extends DataDirectory {
     private static final String ALLOW_WRITES =
             "Let the user of the process write to the data directory, and check that its volume is not"
                     + " mounted read-only";
-    private static final String RENAME = "Restore the table under another name, with rename in the request.";
+    private static final String RENAME = NodePhrase.RENAME + ".";
 
     private final Path root;
     private final Path realRoot;
@@ -240,13 +241,12 @@ final class Subdirectories extends DataDirectory {
                             && root.equals(directory.getParent())
                             && name.equals(String.valueOf(directory.getFileName()))
                     ? Optional.empty()
-                    : Optional.of(
-                            "This node cannot have a table " + quoted(name)
-                                    + ", since each table is a directory. Use a name without a slash, and without a dot at its start.");
+                    : Optional.of("This node cannot have a table " + quoted(name)
+                            + ", since each table is a directory. " + NodePhrase.USE_PLAIN_NAME + ".");
         } catch (InvalidPathException e) {
             return Optional.of("The name of table " + quoted(name)
                     + " is not valid for a directory in the locale of this process. " + TableException.USE_UTF_8
-                    + ", or use another name.");
+                    + NodePhrase.OR_RENAME + ".");
         }
     }
 
@@ -294,7 +294,7 @@ final class Subdirectories extends DataDirectory {
         return RenameRules.read(
                 settings.process,
                 realOwn,
-                "Use one volume for the whole data directory; until then, restore the table under another name",
+                "Use one volume for the whole data directory" + NodePhrase.RENAME_MEANWHILE,
                 ALLOW_WRITES);
     }
 

@@ -2,7 +2,10 @@ package dev.outrigger.backup.store;
 
 import dev.outrigger.text.IoCause;
 
-/** The parts of remedies that are true only on a node, each with what the tool says instead. The tool has no log, and only reads. */
+/**
+ * The parts of remedies that are true only on a node, each with what the tool says instead. The tool has no log, only reads a location, and
+ * cannot rename a table.
+ */
 public enum NodePhrase {
     OWN_KEYS(" (or the application's own S3 keys)", ""),
     NEEDS_RESTART(" A changed variable needs a restart.", ""),
@@ -11,7 +14,19 @@ public enum NodePhrase {
     KMS_KEY("the key in s3-kms-key, or the bucket's default key,", "the key in which the backup is encrypted"),
     CREATE_OR_CORRECT("Create it, or correct", "Correct"),
     LOG_NAMES_ERROR(IoCause.UNKNOWN.remedy(), "The option --verbose shows that error."),
-    LOG_HAS("The log has", "The option --verbose shows");
+    LOG_HAS("The log has", "The option --verbose shows"),
+    START_ELSEWHERE("Start the node in another directory", "Run the tool in another directory"),
+    USE_SUBDIRECTORY(
+            "Stop the node, move the files of the engine into a new directory within the present one,"
+                    + " and start the node with that directory",
+            "Give a directory within the present one, both to the tool and to the node"),
+    RENAME(
+            "Restore the table under another name, with rename in the request",
+            "If it is a file or holds backups, move it away. Otherwise get the table's files with the command extract"),
+    RENAME_MEANWHILE("; until then, restore the table under another name", ""),
+    OR_RENAME(", or use another name", ""),
+    USE_PLAIN_NAME(
+            "Use a name without a slash, and without a dot at its start", "Get its files with the command extract");
 
     private final String onNode;
     private final String inTool;

@@ -34,15 +34,19 @@ public final class StoreErrorFormat {
         return (failure.isPermanent() ? MEMBER_REFUSED : MEMBER_WAITS) + failure.reason();
     }
 
+    /** Returns an error without the words that {@link #encodeForCoordinator} puts before the reason, if it has them. */
+    public static String withoutPrefix(String error) {
+        String prefix = error.startsWith(MEMBER_REFUSED) ? MEMBER_REFUSED : MEMBER_WAITS;
+        return error.startsWith(prefix) ? error.substring(prefix.length()) : error;
+    }
+
     /** Returns the failure as if the store had failed the coordinator; empty if the error is of another kind. */
     public static Optional<StoreException> decodeFromMember(String member, String error) {
         boolean isPermanent = error.startsWith(MEMBER_REFUSED);
         if (!isPermanent && !error.startsWith(MEMBER_WAITS)) {
             return Optional.empty();
         }
-        String reason = Sentences.join(
-                "Member " + member + " cannot use the store",
-                error.substring((isPermanent ? MEMBER_REFUSED : MEMBER_WAITS).length()));
+        String reason = Sentences.join("Member " + member + " cannot use the store", withoutPrefix(error));
         return Optional.of(
                 !isPermanent && error.contains(NO_PARTS)
                         ? StoreException.outsideStore(new Diagnosis(reason, ""), "", null)

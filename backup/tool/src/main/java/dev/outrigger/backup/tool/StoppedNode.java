@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.NodePhrase;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.text.Sentences;
@@ -71,7 +72,8 @@ final class StoppedNode implements AutoCloseable {
         } catch (IOException e) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    Sentences.join("The directory in --to cannot be used", reword(String.valueOf(e.getMessage()))),
+                    Sentences.join(
+                            "The directory in --to cannot be used", NodePhrase.forTool(String.valueOf(e.getMessage()))),
                     e);
         }
     }
@@ -165,26 +167,9 @@ final class StoppedNode implements AutoCloseable {
         for (TableName table : restored) {
             Optional<String> obstacle = tables.whyNotRestorable(table);
             if (obstacle.isPresent()) {
-                throw refusal("cannot take this backup. " + reword(obstacle.get()));
+                throw refusal("cannot take this backup. " + NodePhrase.forTool(obstacle.get()));
             }
         }
-    }
-
-    /** The layouts speak to the operator of a running node. */
-    private static String reword(String obstacle) {
-        return obstacle.replace("Start the node in another directory", "Run the tool in another directory")
-                .replace("; until then, restore the table under another name", "")
-                .replace(
-                        "Restore the table under another name, with rename in the request",
-                        "If it is a file or holds backups, move it away. Otherwise get the table's files with the command extract")
-                .replace(", or use another name", "")
-                .replace(
-                        "Use a name without a slash, and without a dot at its start",
-                        "Get its files with the command extract")
-                .replace(
-                        "Stop the node, move the files of the engine into a new directory within the present one,"
-                                + " and start the node with that directory",
-                        "Give a directory within the present one, both to the tool and to the node");
     }
 
     private void requireLayout(List<TableName> restored) throws IOException {

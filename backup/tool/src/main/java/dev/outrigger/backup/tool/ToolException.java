@@ -9,6 +9,7 @@ import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,26 @@ final class ToolException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** As a word of its own, and not within a host name or a path. */
-    private static final Pattern SETTING = Pattern.compile("(?<= )s3-(endpoint|region)(?=[,.]?( |$))");
+    /** The settings of a node for which the tool has an option of the same name, the more important one first. */
+    private enum StoreSetting {
+        ENDPOINT(
+                "s3-endpoint",
+                "Without --s3-endpoint, the address comes from AWS_ENDPOINT_URL or the profile,"
+                        + " or for restore from OUTRIGGER_S3_ENDPOINT."),
+        REGION(
+                "s3-region",
+                "The region comes from --s3-region or AWS_REGION, or for restore from OUTRIGGER_S3_REGION.");
+
+        /** Matches the name as a word of its own, and not within a host name or a path. */
+        private final Pattern word;
+
+        private final String sources;
+
+        StoreSetting(String name, String sources) {
+            this.word = Pattern.compile("(?<= )" + name + "(?=[,.]?( |$))");
+            this.sources = sources;
+        }
+    }
 
     private final ExitCode code;
 
@@ -76,14 +95,16 @@ final class ToolException extends RuntimeException {
 
     /** The stores speak of a node, its settings and its log. The tool has options instead. */
     static String reword(String message) {
-        String text = SETTING.matcher(NodePhrase.forTool(message)).replaceAll("--$0");
-        if (text.contains("--s3-endpoint")) {
-            text += " Without --s3-endpoint, the address comes from AWS_ENDPOINT_URL or the profile,"
-                    + " or for restore from OUTRIGGER_S3_ENDPOINT.";
-        } else if (text.contains("--s3-region")) {
-            text += " The region comes from --s3-region or AWS_REGION, or for restore from OUTRIGGER_S3_REGION.";
+        String text = NodePhrase.forTool(message);
+        String hint = "";
+        for (StoreSetting setting : StoreSetting.values()) {
+            Matcher mention = setting.word.matcher(text);
+            if (hint.isEmpty() && mention.find()) {
+                hint = " " + setting.sources;
+            }
+            text = mention.replaceAll("--$0");
         }
-        return text;
+        return text + hint;
     }
 
     /** Returns cause and remedy. The tool has no log, so for an unknown cause it says what a node would log. */

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.job.queue;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.log.Log;
@@ -29,9 +30,6 @@ final class TaskRunner {
             "This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.";
 
     private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=\\.) ");
-
-    /** Words before the sentences of an error, which are meant for the member that reads the job. */
-    private static final Pattern LABEL = Pattern.compile("^[a-z ]+: (?=[A-Z])");
 
     /** A task that waits is logged about once an hour. */
     private static final int LOGGED_WAITS = 12;
@@ -168,7 +166,7 @@ final class TaskRunner {
     private static String beyondCause(TaskFailure failure) {
         Throwable cause = failure.getCause();
         String message = String.valueOf(failure.getMessage());
-        String error = cause instanceof ExpectedFailure ? LABEL.matcher(message).replaceFirst("") : message;
+        String error = cause instanceof ExpectedFailure ? StoreErrorFormat.withoutPrefix(message) : message;
         String added = cause instanceof ExpectedFailure ? String.valueOf(cause.getMessage()) : "";
         return error.contains(added)
                 ? error

@@ -203,7 +203,7 @@ public final class GarbageCollection {
                 }
                 collect(decided.stream().toList());
             } catch (BadManifestException e) {
-                report.leftAlone(id, String.valueOf(e.getMessage()));
+                report.leftAlone(id, e);
             }
         }
 

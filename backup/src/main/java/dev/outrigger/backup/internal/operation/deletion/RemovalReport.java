@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
@@ -59,9 +60,13 @@ final class RemovalReport {
 
     /** Records that files of a backup stay, because it is not certain that they belong to nobody else. */
     void leftAlone(BackupId id, String reason) {
-        String stay = "files of backup " + id + " stay";
-        // The reason is a clause, or the whole message of a failure.
-        control.log(stay + (reason.endsWith(".") ? ". " : ": ") + reason);
+        control.log("files of backup " + id + " stay: " + reason);
+        leftAlone.add(id);
+    }
+
+    /** Records that files of a backup stay, because its manifest cannot be used. */
+    void leftAlone(BackupId id, BadManifestException refusal) {
+        control.log("files of backup " + id + " stay. " + refusal.getMessage());
         leftAlone.add(id);
     }
 
@@ -78,7 +83,7 @@ final class RemovalReport {
 
     /** Returns the manifest or tombstone that was read. If it is unreadable, records that the files of its backup stay. */
     Optional<Manifest> readable(ListedManifests.Result read) {
-        read.refusal().ifPresent(refusal -> leftAlone(read.id(), String.valueOf(refusal.getMessage())));
+        read.refusal().ifPresent(refusal -> leftAlone(read.id(), refusal));
         return read.manifest();
     }
 
