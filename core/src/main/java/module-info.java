@@ -24,7 +24,8 @@ module dev.outrigger.core {
     exports dev.outrigger.cluster.internal to
             dev.outrigger.netty;
     exports dev.outrigger.concurrent to
-            dev.outrigger.backup;
+            dev.outrigger.backup,
+            dev.outrigger.netty;
     exports dev.outrigger.file.internal to
             dev.outrigger.backup,
             dev.outrigger.netty;

@@ -139,7 +139,9 @@ class UnreadablePieceAtStoresTest {
                                 new ByteArrayInputStream(store.read(name, 4_096).orElseThrow());
                         return Optional.of(new ExactInputStream(
                                 DiskStreams.ofFile(new SequenceInputStream(before, sector), location, badPiece),
-                                store.stat(name).orElseThrow()));
+                                store.stat(name).orElseThrow(),
+                                0,
+                                () -> {}));
                     }
                     try {
                         Object result = method.invoke(store, arguments);

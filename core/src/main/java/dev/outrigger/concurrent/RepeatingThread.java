@@ -2,6 +2,7 @@ package dev.outrigger.concurrent;
 
 import dev.outrigger.log.Log;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -73,14 +74,7 @@ public final class RepeatingThread {
     public void stop(Duration timeout) {
         stopped = true;
         wake();
-        if (thread.equals(Thread.currentThread())) {
-            return;
-        }
-        try {
-            thread.join(Math.max(1, timeout.toMillis()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.join(List.of(thread), timeout);
     }
 
     /** Lets the action run a last time, and then stops the thread as {@link #stop} does. */

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.context.CurrentJob;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.concurrent.Waits;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ final class CheckpointRun {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
     /** Set once. If the backup sets it, the checkpoint is abandoned. */
-    private final AtomicReference<@Nullable Outcome> outcome = new AtomicReference<>();
+    private final AtomicReference<@Nullable Callable<DirectorySnapshot>> outcome = new AtomicReference<>();
 
     private volatile Step step = Step.ACTION;
     private volatile boolean hangs;
@@ -59,12 +59,6 @@ final class CheckpointRun {
         ACTION,
         FILES,
         FINGERPRINT
-    }
-
-    @FunctionalInterface
-    private interface Outcome {
-
-        DirectorySnapshot get() throws Exception;
     }
 
     CheckpointRun(DirectoryTablesBuilder settings, LiveTable table, Path temporary, CheckpointSpace space) {
@@ -104,7 +98,7 @@ final class CheckpointRun {
                 Thread.currentThread().interrupt();
             }
         }
-        return requireNonNull(outcome.get()).get();
+        return requireNonNull(outcome.get()).call();
     }
 
     private void abandon(Thread worker, CheckpointDirectory directory, Throwable cause) {
@@ -115,7 +109,7 @@ final class CheckpointRun {
         }
         // The host closes its engine next, which native code may not survive during the action.
         if (cause instanceof JobStoppedException stopped && stopped.reason() == JobStoppedException.Reason.CLOSING) {
-            Interrupts.join(List.of(worker), CLOSING_WAIT);
+            Waits.join(List.of(worker), CLOSING_WAIT);
         }
     }
 
@@ -148,7 +142,7 @@ final class CheckpointRun {
         directory.delete();
     }
 
-    private static Outcome failure(Throwable failure) {
+    private static Callable<DirectorySnapshot> failure(Throwable failure) {
         return () -> {
             if (failure instanceof Error e) {
                 throw e;

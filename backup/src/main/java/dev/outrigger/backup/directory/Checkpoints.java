@@ -4,9 +4,9 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.context.CurrentJob;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
+import dev.outrigger.concurrent.Waits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,6 +155,6 @@ final class Checkpoints {
             isStopped = true;
             running = List.copyOf(runs.values());
         }
-        Interrupts.join(running.stream().flatMap(run -> run.stop().stream()).toList(), STOP_TIMEOUT);
+        Waits.join(running.stream().flatMap(run -> run.stop().stream()).toList(), STOP_TIMEOUT);
     }
 }

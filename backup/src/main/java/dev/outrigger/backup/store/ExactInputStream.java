@@ -13,10 +13,6 @@ public final class ExactInputStream extends BlockInputStream {
     private final Runnable abort;
     private long remaining;
 
-    public ExactInputStream(InputStream in, StoredObject object) {
-        this(in, object, 0, () -> {});
-    }
-
     /**
      * Creates a stream for the rest of an object.
      *

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.store;
 
+import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
 import dev.outrigger.backup.store.StoreException.Kind;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.Objects;
 
 /**
@@ -11,7 +11,7 @@ import java.util.Objects;
  * <p>{@link #close()} without {@link #commit()} aborts the write: nothing is left. So a try-with-resources statement never completes an
  * object that was only partly written. After a failure, the object cannot be completed any more. Used by one thread.
  */
-public abstract class ObjectSink extends OutputStream {
+public abstract class ObjectSink extends BlockOutputStream {
 
     private final ObjectName name;
     private State state = State.WRITING;
@@ -32,11 +32,6 @@ public abstract class ObjectSink extends OutputStream {
         startOperation();
         append(bytes, offset, length);
         state = State.WRITING;
-    }
-
-    @Override
-    public final void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
     }
 
     /**

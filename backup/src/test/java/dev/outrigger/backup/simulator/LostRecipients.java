@@ -59,7 +59,7 @@ final class LostRecipients {
         }
         Watch watch = new Watch(job);
         watches.put(job, watch);
-        return Optional.of(new ClearTextGuard(watch, location -> job.keys.repository(store)));
+        return Optional.of(new ClearTextGuard(watch, location -> job.keys.repository(store), Optional.empty()));
     }
 
     /** Called when the active attempt has its lock, and begins to write tables. */

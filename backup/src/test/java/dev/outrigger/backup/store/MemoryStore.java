@@ -229,8 +229,8 @@ public final class MemoryStore implements ObjectStore {
                 Operation.READ,
                 name.value(),
                 () -> contents.find(name)
-                        .map(stored ->
-                                new ExactInputStream(new ByteArrayInputStream(stored.content()), stored.metadata())));
+                        .map(stored -> new ExactInputStream(
+                                new ByteArrayInputStream(stored.content()), stored.metadata(), 0, () -> {})));
     }
 
     /** Returns the array that was written, which nobody may change. */

@@ -28,6 +28,7 @@ class StoreErrorFormatTest {
         assertThat(StoreErrorFormat.encodeForCoordinator(new StoreException(kind, "No.", "Ask.")))
                 .isEqualTo(error);
 
+        assertThat(StoreErrorFormat.withoutPrefix(error)).isEqualTo("No. Ask.");
         StoreException decoded = StoreErrorFormat.decodeFromMember("n2", error).orElseThrow();
         assertThat(decoded.kind()).isEqualTo(kind);
         assertThat(decoded.reason()).isEqualTo("Member n2 cannot use the store. No. Ask.");

@@ -88,7 +88,8 @@ public final class RouteClashes {
         return false;
     }
 
-    private static Route at(PathTemplate path, Route route) {
+    /** Returns the same route at another path. */
+    public static Route at(PathTemplate path, Route route) {
         return new Route(
                 route.method(),
                 path,

@@ -1,11 +1,13 @@
 package dev.outrigger.ops.cluster;
 
 import dev.outrigger.cluster.ClusterProvider;
+import dev.outrigger.concurrent.Waits;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,13 +146,8 @@ public final class ClusterLeave {
             closed = true;
             leaving = thread;
         }
-        if (leaving == null || leaving.equals(Thread.currentThread())) {
-            return;
-        }
-        try {
-            leaving.join(Math.max(1, timeout.toMillis()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (leaving != null) {
+            Waits.join(List.of(leaving), timeout);
         }
     }
 }

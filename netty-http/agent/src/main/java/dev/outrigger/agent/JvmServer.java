@@ -1,5 +1,6 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.text.ObjectNames;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.util.HashMap;
@@ -11,7 +12,6 @@ import javax.management.AttributeNotFoundException;
 import javax.management.InstanceNotFoundException;
 import javax.management.MBeanException;
 import javax.management.MBeanInfo;
-import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 import javax.management.QueryExp;
 import javax.management.ReflectionException;
@@ -49,11 +49,7 @@ final class JvmServer extends ReadOnlyServer {
 
     /** Rules see the keys in the order of registration, and the platform registers the canonical name. */
     private static ObjectName nameOf(PlatformManagedObject mxbean) {
-        try {
-            return new ObjectName(mxbean.getObjectName().getCanonicalName());
-        } catch (MalformedObjectNameException e) {
-            throw new IllegalStateException(e);
-        }
+        return ObjectNames.exact(mxbean.getObjectName().getCanonicalName());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.text.ObjectNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,6 @@ import javax.management.MBeanException;
 import javax.management.MBeanInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
-import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 import javax.management.QueryExp;
 import javax.management.ReflectionException;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlatformServer extends ReadOnlyServer {
 
-    private static final ObjectName RUNTIME = name("java.lang:type=Runtime");
+    private static final ObjectName RUNTIME = ObjectNames.exact("java.lang:type=Runtime");
 
     /** Unlike the other MBeans of the JVM, a host cannot get this one and put it into a server of its own. */
-    private static final ObjectName DIAGNOSTIC_COMMAND = name("com.sun.management:type=DiagnosticCommand");
+    private static final ObjectName DIAGNOSTIC_COMMAND = ObjectNames.exact("com.sun.management:type=DiagnosticCommand");
 
     private static final PlatformServer VIEW = new PlatformServer(PlatformServer::allServers, false);
     private static final PlatformServer STRICT_VIEW = new PlatformServer(PlatformServer::allServers, true);
@@ -70,14 +70,6 @@ final class PlatformServer extends ReadOnlyServer {
 
     private static List<MBeanServer> allServers() {
         return MBeanServerFactory.findMBeanServer(null);
-    }
-
-    private static ObjectName name(String text) {
-        try {
-            return new ObjectName(text);
-        } catch (MalformedObjectNameException e) {
-            throw new IllegalArgumentException(e);
-        }
     }
 
     @Override

@@ -2,12 +2,13 @@ package dev.outrigger.backup.internal.repository;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.base.disk.IoAction;
 import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A step of {@link ParallelRequests#all} that has a result. */
-public final class Answer<T> implements ParallelRequests.Step {
+public final class Answer<T> implements IoAction {
 
     private final StoreWatch.Call<T, IOException> request;
     private volatile @Nullable T value;

@@ -25,12 +25,10 @@ final class DryRunStore extends ReadingStore {
 
     private static final int MAX_REMEMBERED = 20_000;
 
-    private final ObjectStore store;
     private final Set<ObjectName> deleted = new LinkedHashSet<>(); // guarded by this; oldest first
 
     DryRunStore(ObjectStore store) {
         super(store);
-        this.store = store;
     }
 
     @Override

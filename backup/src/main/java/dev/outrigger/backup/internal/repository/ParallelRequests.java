@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.base.disk.IoAction;
 import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
@@ -34,12 +35,6 @@ public final class ParallelRequests {
         void run(T item) throws IOException;
     }
 
-    /** Sends one request, or several in their order. */
-    @FunctionalInterface
-    public interface Step {
-        void run() throws IOException;
-    }
-
     static ParallelRequests of(ObjectStore store) {
         return new ParallelRequests(store.parallelRequests());
     }
@@ -72,7 +67,7 @@ public final class ParallelRequests {
     }
 
     /** Runs a few steps of different kinds. */
-    public void all(Step... steps) throws IOException {
-        forEach(List.of(steps), Step::run);
+    public void all(IoAction... steps) throws IOException {
+        forEach(List.of(steps), IoAction::run);
     }
 }

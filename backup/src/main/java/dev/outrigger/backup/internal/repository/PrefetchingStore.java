@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
@@ -13,7 +14,6 @@ import java.util.Optional;
 /** Answers reads from a {@link Prefetch} where it can, and passes all else on. Safe for use by many threads. */
 final class PrefetchingStore extends ReadingStore {
 
-    private final ObjectStore store;
     private final Source files;
     private final Source pieces;
 
@@ -25,29 +25,20 @@ final class PrefetchingStore extends ReadingStore {
 
     PrefetchingStore(ObjectStore store, Source files, Source pieces) {
         super(store);
-        this.store = store;
         this.files = files;
         this.pieces = pieces;
     }
 
     @Override
-    public Optional<InputStream> read(ObjectName name) throws IOException {
+    Optional<InputStream> open(ObjectName name, IoCall<Optional<InputStream>> request) throws IOException {
         Optional<byte[]> content = files.take(name);
-        return content.isPresent() ? Optional.of(new ByteArrayInputStream(content.get())) : store.read(name);
+        return content.isPresent() ? Optional.of(new ByteArrayInputStream(content.get())) : request.run();
     }
 
     @Override
     public Optional<byte[]> read(ObjectName name, int maxBytes) throws IOException {
         Optional<byte[]> content = files.take(name).filter(bytes -> bytes.length <= maxBytes);
         return content.isPresent() ? content : store.read(name, maxBytes);
-    }
-
-    @Override
-    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
-        Optional<byte[]> content = files.take(name);
-        return content.isPresent()
-                ? Optional.of(new ByteArrayInputStream(content.get()))
-                : store.readExpecting(name, bytes);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.repository.RepeatedListing.Listing;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStatus;
@@ -16,43 +18,61 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A store that passes reads on to another one. A subclass decides what happens instead of each write. */
+/**
+ * A store that passes reads on to another one. A subclass can wrap all reads of one kind by overriding one method. No write is passed on
+ * here, so that a store that must not write cannot do so by omission.
+ */
 public abstract class ReadingStore implements ObjectStore {
 
-    private final ObjectStore store;
+    protected final ObjectStore store;
 
     protected ReadingStore(ObjectStore store) {
         this.store = store;
     }
 
+    /** Sends a request for facts about one object. */
+    <T> Optional<T> lookUp(ObjectName name, IoCall<Optional<T>> request) throws IOException {
+        return request.run();
+    }
+
+    /** Sends a request that opens an object. */
+    Optional<InputStream> open(ObjectName name, IoCall<Optional<InputStream>> request) throws IOException {
+        return request.run();
+    }
+
+    /** Runs a listing. The prefix only tells it from other listings. */
+    void visit(String prefix, Listing listing, Visitor visitor) throws IOException {
+        listing.forEach(visitor);
+    }
+
     @Override
     public Optional<StoredObject> stat(ObjectName name) throws IOException {
-        return store.stat(name);
+        return lookUp(name, () -> store.stat(name));
     }
 
     @Override
     public Optional<ObjectStatus> status(ObjectName name) throws IOException {
-        return store.status(name);
+        return lookUp(name, () -> store.status(name));
     }
 
     @Override
     public Optional<Protection> protection(ObjectName name) throws IOException {
-        return store.protection(name);
+        return lookUp(name, () -> store.protection(name));
     }
 
     @Override
     public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
-        return store.modifiedAt(name);
+        return lookUp(name, () -> store.modifiedAt(name));
     }
 
     @Override
     public Optional<InputStream> read(ObjectName name) throws IOException {
-        return store.read(name);
+        return open(name, () -> store.read(name));
     }
 
     @Override
     public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
-        return store.readExpecting(name, bytes);
+        return open(name, () -> store.readExpecting(name, bytes));
     }
 
     @Override
@@ -62,22 +82,22 @@ public abstract class ReadingStore implements ObjectStore {
 
     @Override
     public void forEach(String prefix, Visitor visitor) throws IOException {
-        store.forEach(prefix, visitor);
+        visit(prefix, each -> store.forEach(prefix, each), visitor);
     }
 
     @Override
     public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
-        store.forEach(prefixes, visitor);
+        visit(prefixes.stream().findFirst().orElse(""), each -> store.forEach(prefixes, each), visitor);
     }
 
     @Override
     public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
-        store.forEachArchivable(prefix, visitor);
+        visit(prefix, each -> store.forEachArchivable(prefix, each), visitor);
     }
 
     @Override
     public void forEachReadable(String prefix, Visitor visitor) throws IOException {
-        store.forEachReadable(prefix, visitor);
+        visit(prefix, each -> store.forEachReadable(prefix, each), visitor);
     }
 
     @Override

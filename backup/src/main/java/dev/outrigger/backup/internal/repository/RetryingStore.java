@@ -1,37 +1,34 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.repository.RepeatedListing.Listing;
 import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * The store as one attempt at a job sees it: a request that meets an outage is repeated in place, as long as the {@link Retries} allow. Its
  * users need no code for that, since to them it is only a slow store. Safe for use by many threads.
  */
-final class RetryingStore implements ObjectStore {
+final class RetryingStore extends ReadingStore {
 
-    private final ObjectStore store;
     private final RepeatedRequests requests;
 
     private RetryingStore(ObjectStore store, RepeatedRequests requests) {
-        this.store = store;
+        super(store);
         this.requests = requests;
     }
 
@@ -115,38 +112,14 @@ final class RetryingStore implements ObjectStore {
     }
 
     @Override
-    public Optional<StoredObject> stat(ObjectName name) throws IOException {
-        return requests.find("stat " + name, again -> store.stat(name));
+    <T> Optional<T> lookUp(ObjectName name, IoCall<Optional<T>> request) throws IOException {
+        return requests.find("stat " + name, again -> request.run());
     }
 
     @Override
-    public Optional<ObjectStatus> status(ObjectName name) throws IOException {
-        return requests.find("stat " + name, again -> store.status(name));
-    }
-
-    @Override
-    public Optional<Protection> protection(ObjectName name) throws IOException {
-        return requests.find("stat " + name, again -> store.protection(name));
-    }
-
-    @Override
-    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
-        return requests.find("stat " + name, again -> store.modifiedAt(name));
-    }
-
-    @Override
-    public Optional<InputStream> read(ObjectName name) throws IOException {
-        return open(name, again -> store.read(name));
-    }
-
-    @Override
-    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
-        return open(name, again -> store.readExpecting(name, bytes));
-    }
-
-    private Optional<InputStream> open(ObjectName name, RequestRepeater.Request<Optional<InputStream>> request)
-            throws IOException {
-        return requests.find("open " + name, request).map(in -> RetryingInputStream.of(in, name, requests));
+    Optional<InputStream> open(ObjectName name, IoCall<Optional<InputStream>> request) throws IOException {
+        return requests.find("open " + name, again -> request.run())
+                .map(in -> RetryingInputStream.of(in, name, requests));
     }
 
     @Override
@@ -170,38 +143,12 @@ final class RetryingStore implements ObjectStore {
 
     @Override
     public void forEach(Visitor visitor) throws IOException {
-        RepeatedListing.run(requests, "", store::forEach, visitor);
+        visit("", store::forEach, visitor);
     }
 
     @Override
-    public void forEach(String prefix, Visitor visitor) throws IOException {
-        RepeatedListing.run(requests, prefix, each -> store.forEach(prefix, each), visitor);
-    }
-
-    @Override
-    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
-        RepeatedListing.run(
-                requests, prefixes.stream().findFirst().orElse(""), each -> store.forEach(prefixes, each), visitor);
-    }
-
-    @Override
-    public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
-        RepeatedListing.run(requests, prefix, each -> store.forEachArchivable(prefix, each), visitor);
-    }
-
-    @Override
-    public void forEachReadable(String prefix, Visitor visitor) throws IOException {
-        RepeatedListing.run(requests, prefix, each -> store.forEachReadable(prefix, each), visitor);
-    }
-
-    @Override
-    public Function<ObjectName, Optional<StoredObject>> quickLookup() {
-        return store.quickLookup();
-    }
-
-    @Override
-    public boolean listsAllNames() {
-        return store.listsAllNames();
+    void visit(String prefix, Listing listing, Visitor visitor) throws IOException {
+        RepeatedListing.run(requests, prefix, listing, visitor);
     }
 
     @Override
@@ -212,16 +159,6 @@ final class RetryingStore implements ObjectStore {
     @Override
     public ObjectStore pieces() throws IOException {
         return new RetryingStore(store.pieces(), requests);
-    }
-
-    @Override
-    public int parallelRequests() {
-        return store.parallelRequests();
-    }
-
-    @Override
-    public ReadAhead readAhead() {
-        return store.readAhead();
     }
 
     @Override
@@ -259,15 +196,5 @@ final class RetryingStore implements ObjectStore {
     @Override
     public StoreCapabilities probe(String owner) throws IOException {
         return store.probe(owner);
-    }
-
-    @Override
-    public List<StoreCaveat> caveats() {
-        return store.caveats();
-    }
-
-    @Override
-    public void close() {
-        store.close();
     }
 }

@@ -1,23 +1,22 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.repository.RepeatedListing.Listing;
 import dev.outrigger.backup.internal.repository.context.StoreWatch;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.Resumable;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,16 +28,15 @@ import java.util.function.Function;
  * Reports each call that can block to a {@link StoreWatch}, also those of sinks and streams, and each write or removal to a listener. Safe for
  * use by many threads.
  */
-final class WatchedStore implements ObjectStore {
+final class WatchedStore extends ReadingStore {
 
-    private final ObjectStore store;
     private final StoreWatch watch;
     private final int maxParallelRequests;
     private final Consumer<ObjectName> changed;
 
     private WatchedStore(ObjectStore store, StoreWatch watch, int maxParallelRequests, Consumer<ObjectName> changed) {
+        super(store);
         this.maxParallelRequests = maxParallelRequests;
-        this.store = store;
         this.watch = watch;
         this.changed = changed;
     }
@@ -91,33 +89,13 @@ final class WatchedStore implements ObjectStore {
     }
 
     @Override
-    public Optional<StoredObject> stat(ObjectName name) throws IOException {
-        return ask(() -> store.stat(name));
+    <T> Optional<T> lookUp(ObjectName name, IoCall<Optional<T>> request) throws IOException {
+        return ask(request::run);
     }
 
     @Override
-    public Optional<ObjectStatus> status(ObjectName name) throws IOException {
-        return ask(() -> store.status(name));
-    }
-
-    @Override
-    public Optional<Protection> protection(ObjectName name) throws IOException {
-        return ask(() -> store.protection(name));
-    }
-
-    @Override
-    public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
-        return ask(() -> store.modifiedAt(name));
-    }
-
-    @Override
-    public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
-        return ask(() -> store.readExpecting(name, bytes)).map(this::watchedInput);
-    }
-
-    @Override
-    public Optional<InputStream> read(ObjectName name) throws IOException {
-        return ask(() -> store.read(name)).map(this::watchedInput);
+    Optional<InputStream> open(ObjectName name, IoCall<Optional<InputStream>> request) throws IOException {
+        return ask(request::run).map(this::watchedInput);
     }
 
     @Override
@@ -132,32 +110,12 @@ final class WatchedStore implements ObjectStore {
 
     @Override
     public void forEach(Visitor visitor) throws IOException {
-        send(() -> store.forEach(watched(visitor)));
+        visit("", store::forEach, visitor);
     }
 
     @Override
-    public void forEach(String prefix, Visitor visitor) throws IOException {
-        send(() -> store.forEach(prefix, watched(visitor)));
-    }
-
-    @Override
-    public void forEach(Collection<String> prefixes, Visitor visitor) throws IOException {
-        send(() -> store.forEach(prefixes, watched(visitor)));
-    }
-
-    @Override
-    public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
-        send(() -> store.forEachArchivable(prefix, watched(visitor)));
-    }
-
-    @Override
-    public void forEachReadable(String prefix, Visitor visitor) throws IOException {
-        send(() -> store.forEachReadable(prefix, watched(visitor)));
-    }
-
-    @Override
-    public boolean listsAllNames() {
-        return store.listsAllNames();
+    void visit(String prefix, Listing listing, Visitor visitor) throws IOException {
+        send(() -> listing.forEach(watched(visitor)));
     }
 
     @Override
@@ -208,23 +166,8 @@ final class WatchedStore implements ObjectStore {
     }
 
     @Override
-    public ReadAhead readAhead() {
-        return store.readAhead();
-    }
-
-    @Override
     public SendLimits sendLimits() {
         return store.sendLimits();
-    }
-
-    @Override
-    public List<StoreCaveat> caveats() {
-        return store.caveats();
-    }
-
-    @Override
-    public void close() {
-        store.close();
     }
 
     @FunctionalInterface

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.file;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ExactInputStream;
@@ -394,18 +395,12 @@ public final class DirectoryStore implements ReportingStore {
     public void close() {}
 
     /** Runs one operation. Converts what the file system throws to the exceptions that {@link ObjectStore} specifies. */
-    private <T> T call(Access access, Operation<T> operation) throws IOException {
+    private <T> T call(Access access, IoCall<T> operation) throws IOException {
         try {
             return operation.run();
         } catch (IOException e) {
             throw DiskErrors.translate(e, access, location);
         }
-    }
-
-    @FunctionalInterface
-    private interface Operation<T> {
-
-        T run() throws IOException;
     }
 
     private Path directory() throws IOException {

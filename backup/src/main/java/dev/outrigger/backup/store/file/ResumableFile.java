@@ -13,13 +13,6 @@ final class ResumableFile extends BlockInputStream implements Resumable {
     private InputStream in;
     private long position;
 
-    /** Opens the same version of the file at any position. */
-    @FunctionalInterface
-    interface Source {
-
-        InputStream open(long position) throws IOException;
-    }
-
     /** @param first reads the file from its beginning */
     ResumableFile(InputStream first, Source source) {
         this.in = first;

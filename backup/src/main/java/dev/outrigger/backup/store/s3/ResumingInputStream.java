@@ -23,19 +23,6 @@ final class ResumingInputStream extends BlockInputStream implements Resumable {
     private long position;
     private int failures;
 
-    /** Opens an object at any position. */
-    @FunctionalInterface
-    interface Source {
-
-        /**
-         * Opens the rest of the object.
-         *
-         * @throws ChangedObjectException if the object is not the same any more
-         * @throws IOException if another attempt may succeed
-         */
-        InputStream open(long position) throws IOException;
-    }
-
     /**
      * @param first reads the object from its beginning
      * @param maxFailures the number of failures in a row after which it gives up

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -74,7 +75,8 @@ class JobOrderTest {
                 true,
                 new NodeAddress("n2"),
                 false,
-                List.of(table));
+                List.of(table),
+                Map.of());
     }
 
     @Test

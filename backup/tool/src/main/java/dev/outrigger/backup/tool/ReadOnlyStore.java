@@ -11,11 +11,8 @@ import java.io.IOException;
 /** A store that reads another one, and refuses all else. The tool has no other, so no code that it calls can change a location. */
 final class ReadOnlyStore extends ReadingStore {
 
-    private final ObjectStore store;
-
     ReadOnlyStore(ObjectStore store) {
         super(store);
-        this.store = store;
     }
 
     @Override

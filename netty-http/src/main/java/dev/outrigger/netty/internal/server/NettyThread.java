@@ -2,6 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.concurrent.Waits;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,17 +55,7 @@ public final class NettyThread<T> {
 
     /** Waits until the thread has ended, also after an interrupt. Returns the result of the task, or throws what it has thrown. */
     T join() {
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.uninterruptiblyWhile(thread::isAlive, thread::join);
         Throwable thrown = failure;
         if (thrown instanceof Error error) {
             throw error;

@@ -6,6 +6,7 @@ import dev.outrigger.accesslog.ClientStats;
 import dev.outrigger.accesslog.LatencyBuckets;
 import dev.outrigger.accesslog.LogSubject;
 import dev.outrigger.accesslog.Outcome;
+import dev.outrigger.concurrent.Waits;
 import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
@@ -192,20 +193,13 @@ public final class SidecarServer {
 
     private void awaitBusyConnections(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        boolean interrupted = false;
         AtomicInteger busy = new AtomicInteger();
-        while (runOnEventLoop(timeout, () -> busy.set(countBusyConnections()))
-                && busy.get() > 0
-                && System.nanoTime() - deadline < 0) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(20);
-            } catch (InterruptedException e) {
-                interrupted = true; // Requests in progress still get their time.
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        // Requests in progress get their time even after an interrupt.
+        Waits.uninterruptiblyWhile(
+                () -> runOnEventLoop(timeout, () -> busy.set(countBusyConnections()))
+                        && busy.get() > 0
+                        && System.nanoTime() - deadline < 0,
+                () -> TimeUnit.MILLISECONDS.sleep(20));
     }
 
     /** Also ends the event streams that have started since {@link #close}. */

@@ -1,5 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
+import dev.outrigger.concurrent.Waits;
 import dev.outrigger.ops.LaneExecutor;
 import java.time.Duration;
 import java.util.List;
@@ -117,15 +118,6 @@ public final class WorkerPool implements LaneExecutor {
     /** Rejects new tasks, and waits a moment for the threads. One whose handler hangs ends when that returns. */
     void close() {
         executor.shutdown();
-        long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
-        try {
-            for (Thread worker : workers) {
-                if (!worker.equals(Thread.currentThread())) {
-                    TimeUnit.NANOSECONDS.timedJoin(worker, deadline - System.nanoTime());
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.join(workers, CLOSE_TIMEOUT);
     }
 }

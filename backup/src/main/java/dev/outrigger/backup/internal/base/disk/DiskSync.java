@@ -131,11 +131,6 @@ public final class DiskSync implements AutoCloseable {
         }
     }
 
-    @FunctionalInterface
-    private interface IoAction {
-        void run() throws IOException;
-    }
-
     /**
      * Waits until all files are on the disk. No file may be added afterwards.
      *

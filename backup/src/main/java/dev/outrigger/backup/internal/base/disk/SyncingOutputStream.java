@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.base.disk;
 
+import dev.outrigger.concurrent.Waits;
 import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After a part could not be forced, the file is lost, and every further call fails. Used by one thread. The background thread is a
  * daemon, exists for files of 32 MiB or more, and has ended when the file is closed.
  */
-public final class SyncingOutputStream extends OutputStream {
+public final class SyncingOutputStream extends BlockOutputStream {
 
     /** Java copies the data into native memory before it writes, and keeps the largest copy for each thread. */
     private static final int MAX_WRITE_BYTES = 64 << 10;
@@ -87,11 +87,6 @@ public final class SyncingOutputStream extends OutputStream {
         }
     }
 
-    @Override
-    public void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
-    }
-
     /** Forces the data in the background, unless the thread is still busy with earlier data. */
     private void forceInBackground() throws IOException {
         if (unforcedBytes >= MAX_UNFORCED_BYTES) {
@@ -141,17 +136,9 @@ public final class SyncingOutputStream extends OutputStream {
 
     /** Waits even if interrupted, because the thread must not outlive the file. The next use of the channel reports the interrupt. */
     private void awaitForceThread() {
-        boolean interrupted = false;
-        while (forceThread != null && forceThread.isAlive()) {
-            try {
-                forceThread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        forceThread = null;
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+        if (forceThread != null) {
+            Waits.uninterruptiblyWhile(forceThread::isAlive, forceThread::join);
+            forceThread = null;
         }
     }
 

@@ -9,6 +9,7 @@ import com.exceptionfactory.jagged.x25519.X25519KeyFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -68,7 +69,7 @@ final class Age {
         }
     }
 
-    private static final class Encrypting extends OutputStream {
+    private static final class Encrypting extends BlockOutputStream {
 
         private final WritableByteChannel channel;
 
@@ -79,11 +80,6 @@ final class Age {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             channel.write(ByteBuffer.wrap(bytes, offset, length));
-        }
-
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.base.encryption;
 
+import dev.outrigger.concurrent.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -83,16 +84,8 @@ public final class TimedKeyReader {
     /** An interrupt does not end the wait. Otherwise a job that is stopped would take a good file for an unusable one, and fail. */
     private void await(Thread thread) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        boolean interrupted = false;
-        while (thread.isAlive() && deadline - System.nanoTime() > 0) {
-            try {
-                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.uninterruptiblyWhile(
+                () -> thread.isAlive() && deadline - System.nanoTime() > 0,
+                () -> TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime()));
     }
 }

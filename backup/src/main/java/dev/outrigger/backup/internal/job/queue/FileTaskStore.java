@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.internal.base.state.DocumentStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
 import dev.outrigger.backup.store.file.DiskErrors;
@@ -75,12 +76,7 @@ public final class FileTaskStore implements TaskStore {
         return access(Reason.NOT_WRITTEN, () -> tasks.remove(task.id().value(), task.version()));
     }
 
-    @FunctionalInterface
-    private interface Access<T> {
-        T run() throws IOException;
-    }
-
-    private <T> T access(Reason reason, Access<T> access) {
+    private <T> T access(Reason reason, IoCall<T> access) {
         try {
             return access.run();
         } catch (IOException e) {

@@ -48,10 +48,6 @@ public final class ClearTextGuard {
         }
     }
 
-    public ClearTextGuard(Predecessors predecessors, BackupRepository.Opener repositories) {
-        this(predecessors, repositories, Optional.empty());
-    }
-
     /** @param refusalOfAll why this node writes nothing in clear, whatever the location shows; with the remedy */
     public ClearTextGuard(
             Predecessors predecessors, BackupRepository.Opener repositories, Optional<String> refusalOfAll) {

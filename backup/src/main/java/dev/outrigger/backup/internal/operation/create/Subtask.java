@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.concurrent.Waits;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -40,19 +41,13 @@ final class Subtask<T> {
     /** Waits for the end even if interrupted, since the caller releases what the work uses. */
     void await() {
         StoreWatch.current().scheduler().ifPresent(scheduler -> scheduler.runUntil(task::isDone));
-        boolean interrupted = false;
-        while (!task.isDone()) {
+        Waits.uninterruptiblyWhile(() -> !task.isDone(), () -> {
             try {
                 task.get();
-            } catch (InterruptedException e) {
-                interrupted = true;
             } catch (ExecutionException e) {
                 // Whoever needs the result gets the failure.
             }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     /** Waits for the result. Throws what the work has thrown. */

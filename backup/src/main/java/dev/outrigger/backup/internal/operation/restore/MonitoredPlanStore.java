@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.ExplainedException;
@@ -97,13 +98,8 @@ public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
         });
     }
 
-    @FunctionalInterface
-    private interface Call<T> {
-        T run() throws IOException;
-    }
-
     /** Without an explanation, a failure of the host's store would be reported as one of the store of backups. */
-    private <T> T call(Call<T> call) throws IOException {
+    private <T> T call(IoCall<T> call) throws IOException {
         try {
             return call.run();
         } catch (IOException e) {

@@ -65,19 +65,6 @@ public record RestorePlan(
         obstacles = Map.copyOf(obstacles);
     }
 
-    /** Creates a plan in which no member has an obstacle. */
-    public RestorePlan(
-            RestoreId restore,
-            BackupId backup,
-            String location,
-            String token,
-            boolean replaces,
-            NodeAddress coordinator,
-            boolean isDraft,
-            List<PlannedTable> tables) {
-        this(restore, backup, location, token, replaces, coordinator, isDraft, tables, Map.of());
-    }
-
     /** Tells whether a document in the plan store is the plan of a restore. */
     public static boolean isPlan(RestoreId name) {
         return !name.value().startsWith(SCHEDULE_PREFIX);
@@ -90,12 +77,12 @@ public record RestorePlan(
 
     /** Returns a copy that no member runs yet. */
     public RestorePlan draftedBy(NodeAddress member) {
-        return new RestorePlan(restore, backup, location, token, replaces, member, true, tables);
+        return new RestorePlan(restore, backup, location, token, replaces, member, true, tables, Map.of());
     }
 
     /** Returns a copy that members run. */
     public RestorePlan activated() {
-        return new RestorePlan(restore, backup, location, token, replaces, coordinator, false, tables);
+        return new RestorePlan(restore, backup, location, token, replaces, coordinator, false, tables, Map.of());
     }
 
     /** Returns a copy whose job another member has. */

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -125,7 +126,8 @@ public final class RestorePlanner {
                 request.mode() == RestoreMode.OVERWRITE,
                 RestorePlan.SINGLE_NODE,
                 false,
-                tables);
+                tables,
+                Map.of());
     }
 
     /** Returns what an operator should know about the restore that {@link #plan} has returned last. */

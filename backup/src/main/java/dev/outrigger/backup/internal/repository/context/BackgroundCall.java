@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.context;
 
+import dev.outrigger.concurrent.Waits;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ public final class BackgroundCall<T> {
         for (BackgroundCall<?> each : calls) {
             each.ownThread.ifPresent(threads::add);
         }
-        Interrupts.join(threads, timeout);
+        Waits.join(threads, timeout);
     }
 
     /** Waits a short time for closed calls. Closes the stores first, since only that ends a request that hangs. */

@@ -1,9 +1,6 @@
 package dev.outrigger.backup.internal.repository.context;
 
 import java.io.InterruptedIOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Separates an interrupt of the thread from a failure of the work that it was doing. */
 public final class Interrupts {
@@ -29,17 +26,5 @@ public final class Interrupts {
         InterruptedIOException interrupted = new InterruptedIOException("interrupted");
         interrupted.initCause(cause);
         return interrupted;
-    }
-
-    /** Waits until threads have ended, at most for a time in all. If the caller is interrupted, returns at once and keeps the flag. */
-    public static void join(List<Thread> threads, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        try {
-            for (Thread thread : threads) {
-                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ObjectName;
@@ -18,9 +19,9 @@ public final class FailedReadException extends StoreException {
     private final String description;
     private final transient ObjectName file;
     private final transient Damage damage;
-    private final transient StoredFile.Read<?> again;
+    private final transient IoCall<?> again;
 
-    FailedReadException(ObjectName file, Damage damage, StoreException failure, StoredFile.Read<?> again) {
+    FailedReadException(ObjectName file, Damage damage, StoreException failure, IoCall<?> again) {
         super(failure.kind(), new Diagnosis(damage.reason(), ""), failure);
         this.description = Sentences.join("File " + damage.path(file) + " cannot be read", failure.describe());
         this.file = file;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.CompressedOutput;
@@ -23,11 +25,6 @@ final class PieceBuffer {
     private final List<byte[]> chunks = new ArrayList<>();
     private int length;
 
-    @FunctionalInterface
-    private interface ChunkSource {
-        byte[] next() throws IOException;
-    }
-
     PieceBuffer(ChunkPool pool) {
         this.pool = pool;
     }
@@ -41,11 +38,11 @@ final class PieceBuffer {
         append(bytes, offset, count, pool::take);
     }
 
-    private void append(byte[] bytes, int offset, int count, ChunkSource source) throws IOException {
+    private void append(byte[] bytes, int offset, int count, IoCall<byte[]> source) throws IOException {
         int chunkBytes = pool.chunkBytes();
         for (int from = offset; from < offset + count; ) {
             if (length / chunkBytes == chunks.size()) {
-                chunks.add(source.next());
+                chunks.add(source.run());
             }
             int step = Math.min(offset + count - from, chunkBytes - length % chunkBytes);
             System.arraycopy(bytes, from, chunks.get(length / chunkBytes), length % chunkBytes, step);
@@ -77,16 +74,11 @@ final class PieceBuffer {
         }
     }
 
-    private OutputStream output(ChunkSource source) {
-        return new OutputStream() {
+    private OutputStream output(IoCall<byte[]> source) {
+        return new BlockOutputStream() {
             @Override
             public void write(byte[] bytes, int offset, int count) throws IOException {
                 append(bytes, offset, count, source);
-            }
-
-            @Override
-            public void write(int b) throws IOException {
-                write(new byte[] {(byte) b}, 0, 1);
             }
         };
     }

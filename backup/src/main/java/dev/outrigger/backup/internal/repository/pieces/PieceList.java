@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.archive.tar.Digests;
@@ -43,7 +44,7 @@ public final class PieceList implements Closeable {
     private final BackupFile file;
     private final ShardPieces expected;
     private final Set<RunId> runs;
-    private final Source source;
+    private final IoCall<InputStream> source;
     private final long size;
     private final MessageDigest hash = Digests.sha256();
     private final byte[] line = new byte[Piece.MAX_LINE_BYTES];
@@ -52,13 +53,7 @@ public final class PieceList implements Closeable {
     private long pieceBytes;
     private boolean ended;
 
-    /** Opens the text. That is put off until the first line is needed, so that no connection idles while a shard waits for memory. */
-    @FunctionalInterface
-    private interface Source {
-        InputStream open() throws IOException;
-    }
-
-    private PieceList(ManifestShard shard, long size, Source source) {
+    private PieceList(ManifestShard shard, long size, IoCall<InputStream> source) {
         this.file = shard.file();
         this.expected = shard.pieces().orElseThrow();
         this.runs = Set.copyOf(expected.runs());
@@ -77,7 +72,7 @@ public final class PieceList implements Closeable {
                 return new PieceList(shard, countLines(text, text.length), () -> new ByteArrayInputStream(text));
             }
         }
-        Source source = sourceOf(stored, file);
+        IoCall<InputStream> source = sourceOf(stored, file);
         return new PieceList(shard, checkAndCountLines(file, source), source);
     }
 
@@ -98,16 +93,16 @@ public final class PieceList implements Closeable {
                 shard, 0, sourceOf(StoredFile.of(store, shard.file().name()), shard.file()));
     }
 
-    private static Source sourceOf(StoredFile stored, BackupFile file) {
+    private static IoCall<InputStream> sourceOf(StoredFile stored, BackupFile file) {
         return () -> new BufferedInputStream(stored.open(file.bytes()).orElseThrow(() -> missing(file)));
     }
 
-    private static long checkAndCountLines(BackupFile file, Source source) throws IOException {
+    private static long checkAndCountLines(BackupFile file, IoCall<InputStream> source) throws IOException {
         MessageDigest hash = Digests.sha256();
         byte[] buffer = new byte[BUFFER_BYTES];
         long bytes = 0;
         long lines = 0;
-        try (InputStream text = source.open()) {
+        try (InputStream text = source.run()) {
             for (int count = text.read(buffer); count >= 0 && bytes <= file.bytes(); count = text.read(buffer)) {
                 hash.update(buffer, 0, count);
                 bytes += count;
@@ -173,7 +168,7 @@ public final class PieceList implements Closeable {
 
     private int readLine() throws IOException {
         if (in == null) {
-            in = source.open();
+            in = source.run();
         }
         int length = 0;
         while (length < line.length && (length == 0 || line[length - 1] != '\n')) {

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.concurrent.Waits;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -206,17 +207,7 @@ final class PieceUploads {
     /** Drops the steps that have not begun. Waits for the others even if interrupted, so that no piece is written afterwards. */
     synchronized void stop() {
         stopped = true;
-        boolean interrupted = false;
-        while (unfinished > 0) {
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.uninterruptiblyWhile(() -> unfinished > 0, this::wait);
     }
 
     /** Removes all pieces of the run, after {@link #stop}. */

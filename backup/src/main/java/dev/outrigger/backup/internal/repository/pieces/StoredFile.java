@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.store.ObjectName;
@@ -38,12 +39,6 @@ public final class StoredFile {
         return new StoredFile(pieces, piece.name().file(), Optional.of(piece.name()));
     }
 
-    /** A request to the store. */
-    @FunctionalInterface
-    interface Read<T> {
-        T run() throws IOException;
-    }
-
     /** See {@link ObjectStore#status}. */
     public Optional<ObjectStatus> status() throws IOException {
         try {
@@ -72,7 +67,7 @@ public final class StoredFile {
         return open(() -> store.readExpecting(name, expectedBytes));
     }
 
-    private Optional<InputStream> open(Read<Optional<InputStream>> request) throws IOException {
+    private Optional<InputStream> open(IoCall<Optional<InputStream>> request) throws IOException {
         try {
             return request.run().map(Content::new);
         } catch (StoreException | EOFException e) {
@@ -93,7 +88,7 @@ public final class StoredFile {
         }
     }
 
-    private IOException named(IOException e, Read<?> again) {
+    private IOException named(IOException e, IoCall<?> again) {
         IOException converted = StoreException.of(e);
         return converted instanceof StoreException failure && failure.mayConcernOneObject()
                 ? new FailedReadException(name, Damage.unread(name, piece, failure.reason()), failure, again)

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.series;
 
+import dev.outrigger.backup.internal.base.disk.IoAction;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.LockRecord;
@@ -14,7 +15,6 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.VerificationName;
 import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -113,7 +113,7 @@ public final class SeriesChoice {
     }
 
     /** Asks the store about a series, with requests whose number does not depend on its length. */
-    private State look(SeriesId series, ParallelRequests.Step meanwhile) throws IOException {
+    private State look(SeriesId series, IoAction meanwhile) throws IOException {
         Answer<Set<SeriesFile.Member>> members = new Answer<>(() -> new Series(repository, series).members());
         Answer<Boolean> hasMark = new Answer<>(() -> repository.hasEnded(series));
         Answer<Optional<Instant>> lockedUntil =

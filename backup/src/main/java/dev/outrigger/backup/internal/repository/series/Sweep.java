@@ -66,11 +66,6 @@ public final class Sweep {
     private int unfinishedWrites;
     private long orphans;
 
-    /** Creates a sweep that leaves no unused piece. */
-    public Sweep(BackupContext context, BackupRepository repository, JobControl control) {
-        this(context, repository, control, ListReading.ALWAYS);
-    }
-
     public Sweep(BackupContext context, BackupRepository repository, JobControl control, ListReading reading) {
         this(context, repository, control, reading, PieceMarks.MAX_BLOCKS);
     }

@@ -5,6 +5,7 @@ import static dev.outrigger.backup.internal.operation.restore.RestoreFixture.RES
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.ManualTicker;
+import dev.outrigger.backup.internal.base.disk.IoAction;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
@@ -143,7 +144,7 @@ class PrefetchingRestoreTest {
         });
     }
 
-    private static JobControl beforeLastTable(ParallelRequests.Step step) {
+    private static JobControl beforeLastTable(IoAction step) {
         return new JobControl() {
             @Override
             public void phase(String name, long bytes, int shards) {

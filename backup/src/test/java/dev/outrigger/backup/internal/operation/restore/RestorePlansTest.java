@@ -11,6 +11,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,8 @@ class RestorePlansTest {
             true,
             List.of(
                     PlannedTable.of(ORDERS, new TableName("old-orders"), TableState.STAGING, Set.of(0, 1), 7),
-                    PlannedTable.of(USERS, USERS, TableState.SKIPPED, Set.of(0), 5)));
+                    PlannedTable.of(USERS, USERS, TableState.SKIPPED, Set.of(0), 5)),
+            Map.of());
 
     @Test
     void aPlanIsReadAsWritten() throws IOException {

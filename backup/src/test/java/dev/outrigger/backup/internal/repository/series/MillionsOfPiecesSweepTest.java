@@ -105,7 +105,10 @@ class MillionsOfPiecesSweepTest {
             BackupRepository repository = new BackupRepository(
                     Location.parse(TestLocation.LOCATION), withList(), ManifestSigner.NONE, Encryption.NONE);
             Sweep sweep = new Sweep(
-                    location.context(TestLocation.NODE, location.context().throttle(), 1), repository, JobControl.NONE);
+                    location.context(TestLocation.NODE, location.context().throttle(), 1),
+                    repository,
+                    JobControl.NONE,
+                    ListReading.ALWAYS);
 
             sweep.run(List.of(first.series()), Set.of());
 

@@ -254,7 +254,8 @@ class SeriesTest {
             new BackupDeletion(location.context(), location.repository(location.store)).begin(new BackupId("b1"), true);
         });
 
-        new Sweep(location.context(), location.repository(paused), JobControl.NONE).runAll(Set.of());
+        new Sweep(location.context(), location.repository(paused), JobControl.NONE, ListReading.ALWAYS)
+                .runAll(Set.of());
 
         assertThat(manifest("b2").addedBytes()).isLessThan(manifest("b2").sizeBytes());
         assertThat(location.verify("b2").isFine()).isTrue();

@@ -113,7 +113,7 @@ class SinglePiecesTest {
         markDeleted("b1");
         markDeleted("b2");
         Sweep once = new Sweep(
-                location.context(), location.repository(location.store).dryRun(), control);
+                location.context(), location.repository(location.store).dryRun(), control, ListReading.ALWAYS);
         once.runAll(Set.of());
         List<String> reads = new CopyOnWriteArrayList<>();
 

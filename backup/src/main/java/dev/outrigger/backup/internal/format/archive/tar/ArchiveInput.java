@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.format.archive.tar;
 
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -72,20 +73,15 @@ public final class ArchiveInput implements AutoCloseable {
         }
     }
 
-    private <T> T decode(IoSupplier<T> step) throws IOException {
+    private <T> T decode(IoCall<T> step) throws IOException {
         try {
-            return step.get();
+            return step.run();
         } catch (CorruptArchiveException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
             stored.rethrowFailure();
             throw new CorruptArchiveException("the archive is malformed or cut short", e);
         }
-    }
-
-    @FunctionalInterface
-    private interface IoSupplier<T> {
-        T get() throws IOException;
     }
 
     /** Releases the native memory. The source stream stays open. */

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 
 /**
  * Splits the compressed data into frames that are not longer than their window.
@@ -12,7 +12,7 @@ import java.io.OutputStream;
  *
  * <p>Not thread-safe.
  */
-final class FramedOutput extends OutputStream {
+final class FramedOutput extends BlockOutputStream {
 
     private final ZstdOutputStreamNoFinalizer zstd;
     private final int frameBytes;
@@ -37,10 +37,5 @@ final class FramedOutput extends OutputStream {
         }
         zstd.write(piece, offset, length);
         written = Math.min(frameBytes, written + length);
-    }
-
-    @Override
-    public void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
     }
 }

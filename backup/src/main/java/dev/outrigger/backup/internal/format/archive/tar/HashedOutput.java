@@ -1,11 +1,12 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
+import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
 
 /** Counts and hashes the bytes of an archive while they are written. Not thread-safe. */
-final class HashedOutput extends OutputStream {
+final class HashedOutput extends BlockOutputStream {
 
     private final OutputStream out;
     private final MessageDigest sha256 = Digests.sha256();
@@ -24,11 +25,6 @@ final class HashedOutput extends OutputStream {
             bytes += length;
             out.write(buffer, offset, length);
         }
-    }
-
-    @Override
-    public void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
     }
 
     @Override
