@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.manifest;
 
-import dev.outrigger.backup.internal.format.archive.tar.Digests;
+import dev.outrigger.file.internal.Digests;
 import java.security.MessageDigest;
 
 /**

@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.operation.verify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.format.archive.tar.Digests;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
+import dev.outrigger.file.internal.Digests;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.outrigger.backup.internal.format.archive.tar.Digests;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.file.internal.Digests;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

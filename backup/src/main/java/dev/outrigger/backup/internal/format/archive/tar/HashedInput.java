@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.file.internal.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

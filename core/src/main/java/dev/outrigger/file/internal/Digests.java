@@ -1,4 +1,4 @@
-package dev.outrigger.backup.internal.format.archive.tar;
+package dev.outrigger.file.internal;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
