@@ -3,6 +3,7 @@ package dev.outrigger.health;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.health.internal.Preconditions;
+import dev.outrigger.text.Bounds;
 import java.time.Duration;
 
 /**
@@ -40,8 +41,8 @@ public record CheckOptions(
         requireNonNull(scope, "scope");
         Preconditions.requirePositive("timeout", timeout);
         Preconditions.requirePositive("interval", interval);
-        Preconditions.requireAtLeast(1, "fall", fall);
-        Preconditions.requireAtLeast(1, "rise", rise);
+        Bounds.requireAtLeast(1, "fall", fall);
+        Bounds.requireAtLeast(1, "rise", rise);
         if (kind == CheckKind.LIVENESS && scope != CheckScope.LOCAL) {
             throw new IllegalArgumentException(
                     "scope: " + scope.label() + " (expected: local, since a restart repairs only this process)");

@@ -2,6 +2,7 @@ package dev.outrigger.http;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.text.Bounds;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -54,9 +55,7 @@ public final class RequestNotes {
      * @throws IllegalArgumentException if it is negative
      */
     public RequestNotes rows(long count) {
-        if (count < 0) {
-            throw new IllegalArgumentException("rows: " + count + " (expected: >= 0)");
-        }
+        Bounds.requireAtLeast(0, "rows", count);
         this.rows = count;
         return this;
     }

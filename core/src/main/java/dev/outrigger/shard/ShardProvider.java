@@ -2,6 +2,7 @@ package dev.outrigger.shard;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.text.Bounds;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -76,9 +77,7 @@ public interface ShardProvider {
      * @throws IllegalArgumentException if the total is negative
      */
     static ShardProvider of(int totalShards, Supplier<? extends Collection<ShardState>> localShards) {
-        if (totalShards < 0) {
-            throw new IllegalArgumentException("totalShards: " + totalShards + " (expected: >= 0)");
-        }
+        Bounds.requireAtLeast(0, "totalShards", totalShards);
         requireNonNull(localShards, "localShards");
         return new ShardProvider() {
             @Override

@@ -2,6 +2,7 @@ package dev.outrigger.shard;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.text.Bounds;
 import java.util.Optional;
 
 /**
@@ -26,9 +27,7 @@ public record ShardState(
      * @throws IllegalArgumentException if the id is negative
      */
     public ShardState {
-        if (id < 0) {
-            throw new IllegalArgumentException("id: " + id + " (expected: >= 0)");
-        }
+        Bounds.requireAtLeast(0, "id", id);
         requireNonNull(name, "name");
         requireNonNull(status, "status");
         requireNonNull(leadership, "leadership");

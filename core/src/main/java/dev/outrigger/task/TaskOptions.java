@@ -1,5 +1,6 @@
 package dev.outrigger.task;
 
+import dev.outrigger.text.Bounds;
 import java.time.Duration;
 
 /**
@@ -16,9 +17,7 @@ public record TaskOptions(int concurrency, boolean cleanupOnCancel, Duration max
     private static final TaskOptions DEFAULT = new TaskOptions(1, false, Duration.ofDays(1));
 
     public TaskOptions {
-        if (concurrency < 1) {
-            throw new IllegalArgumentException("concurrency: " + concurrency + " (expected: >= 1)");
-        }
+        Bounds.requireAtLeast(1, "concurrency", concurrency);
         if (maxWait.isNegative()) {
             throw new IllegalArgumentException("maximum wait: " + maxWait + " (expected: >= 0)");
         }

@@ -2,6 +2,7 @@ package dev.outrigger.task;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.text.Bounds;
 import java.util.OptionalLong;
 
 /**
@@ -32,13 +33,14 @@ public record TaskProgress(
             throw new IllegalArgumentException(
                     "phase: " + phase.length() + " characters (expected: at most " + MAX_PHASE + ")");
         }
-        requireNotNegative("done bytes", doneBytes);
-        requireNotNegative(
-                "total bytes", requireNonNull(totalBytes, "totalBytes").orElse(0));
-        requireNotNegative("done shards", doneShards);
-        requireNotNegative(
-                "total shards", requireNonNull(totalShards, "totalShards").orElse(0));
-        requireNotNegative(
+        Bounds.requireAtLeast(0, "done bytes", doneBytes);
+        Bounds.requireAtLeast(
+                0, "total bytes", requireNonNull(totalBytes, "totalBytes").orElse(0));
+        Bounds.requireAtLeast(0, "done shards", doneShards);
+        Bounds.requireAtLeast(
+                0, "total shards", requireNonNull(totalShards, "totalShards").orElse(0));
+        Bounds.requireAtLeast(
+                0,
                 "remaining seconds",
                 requireNonNull(remainingSeconds, "remainingSeconds").orElse(0));
     }
@@ -66,11 +68,5 @@ public record TaskProgress(
     /** Returns a copy with the time that the rest will probably take; empty if unknown. */
     public TaskProgress remainingSeconds(OptionalLong seconds) {
         return new TaskProgress(phase, doneBytes, totalBytes, doneShards, totalShards, seconds);
-    }
-
-    private static void requireNotNegative(String name, long number) {
-        if (number < 0) {
-            throw new IllegalArgumentException(name + ": " + number + " (expected: >= 0)");
-        }
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.task.internal.BoundedText;
 import dev.outrigger.task.internal.TaskType;
+import dev.outrigger.text.Bounds;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,9 +29,7 @@ public record TaskRequest(String type, String payload, int priority, int maxAtte
         type = new TaskType(type).value();
         BoundedText.require("payload", payload, MAX_PAYLOAD_BYTES);
         requireNonNull(due, "due");
-        if (maxAttempts < 1) {
-            throw new IllegalArgumentException("max attempts: " + maxAttempts + " (expected: >= 1)");
-        }
+        Bounds.requireAtLeast(1, "max attempts", maxAttempts);
     }
 
     /**

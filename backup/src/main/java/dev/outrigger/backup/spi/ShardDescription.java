@@ -3,6 +3,7 @@ package dev.outrigger.backup.spi;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.text.Bounds;
 import java.util.Optional;
 
 /**
@@ -34,9 +35,7 @@ public record ShardDescription(
         name = name.filter(ShardNames::isValid);
         fingerprint = fingerprint.filter(ShardNames::isValid);
         requireNonNull(range, "range");
-        if (id < 0) {
-            throw new IllegalArgumentException("id: " + id + " (expected: >= 0)");
-        }
+        Bounds.requireAtLeast(0, "id", id);
         if (appliedIndex < UNKNOWN || term < UNKNOWN) {
             throw new IllegalArgumentException(
                     "applied index and term: " + appliedIndex + ", " + term + " (expected: >= -1)");

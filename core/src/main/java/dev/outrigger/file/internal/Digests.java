@@ -4,16 +4,25 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Creates SHA-256 hashes. */
+/** Creates the hashes that every Java platform has. */
 public final class Digests {
 
     private Digests() {}
 
     public static MessageDigest sha256() {
+        return of("SHA-256");
+    }
+
+    /** Returns a hash that is only good as the checksum that S3 asks for. */
+    public static MessageDigest md5() {
+        return of("MD5");
+    }
+
+    private static MessageDigest of(String algorithm) {
         try {
-            return MessageDigest.getInstance("SHA-256");
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("every Java platform has " + algorithm, e);
         }
     }
 

@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -187,15 +186,11 @@ public final class WatchedFiles<T> implements WatchedResource {
     }
 
     private static byte[] digest(List<byte[]> contents) {
-        try {
-            MessageDigest all = MessageDigest.getInstance("SHA-256");
-            for (byte[] content : contents) {
-                all.update(MessageDigest.getInstance("SHA-256").digest(content));
-            }
-            return all.digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is part of every Java platform", e);
+        MessageDigest all = Digests.sha256();
+        for (byte[] content : contents) {
+            all.update(Digests.sha256().digest(content));
         }
+        return all.digest();
     }
 
     private static String describe(String what, List<Path> files, Exception e) {

@@ -11,6 +11,7 @@ import dev.outrigger.naming.NameKind;
 import dev.outrigger.naming.Namespace;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
+import dev.outrigger.text.Bounds;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -127,7 +128,8 @@ public final class HealthMonitorBuilder {
      * @throws IllegalArgumentException if the id is negative
      */
     public HealthMonitorBuilder quickShard(int id) {
-        quickShard = Preconditions.requireAtLeast(0, "quickShard", id);
+        Bounds.requireAtLeast(0, "quickShard", id);
+        quickShard = id;
         return this;
     }
 

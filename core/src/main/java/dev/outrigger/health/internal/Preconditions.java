@@ -39,13 +39,6 @@ public final class Preconditions {
         return value;
     }
 
-    public static int requireAtLeast(int minimum, String name, int value) {
-        if (value < minimum) {
-            throw new IllegalArgumentException(name + ": " + value + " (expected: >= " + minimum + ")");
-        }
-        return value;
-    }
-
     /** Formats a duration for operators: {@code 1m30s}. */
     static String formatDuration(Duration value) {
         return value.toString().substring("PT".length()).toLowerCase(Locale.ROOT);

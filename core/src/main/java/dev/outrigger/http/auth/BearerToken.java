@@ -3,11 +3,11 @@ package dev.outrigger.http.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.file.internal.Digests;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.text.TypedText;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,11 +37,7 @@ record BearerToken(Principal principal, byte[] digest) {
     }
 
     static byte[] digestOf(String token) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is part of every Java platform", e);
-        }
+        return Digests.sha256().digest(token.getBytes(UTF_8));
     }
 
     /** Compares the digests in constant time. */

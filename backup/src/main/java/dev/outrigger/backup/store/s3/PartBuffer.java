@@ -1,10 +1,10 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.ChunkedBytes;
+import dev.outrigger.file.internal.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -12,7 +12,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 /** The body of one request, which can be sent several times. The next request uses the same buffer. Used by one thread. */
 abstract sealed class PartBuffer implements AutoCloseable permits MemoryPart, SpooledPart {
 
-    private final MessageDigest digest = newMd5();
+    private final MessageDigest digest = Digests.md5();
     private final long capacity;
     private long length;
     private String md5 = "";
@@ -24,14 +24,6 @@ abstract sealed class PartBuffer implements AutoCloseable permits MemoryPart, Sp
     /** Returns a buffer with the given content. Does not copy it. */
     static PartBuffer of(byte[] content) {
         return new MemoryPart(new ChunkedBytes(List.of(content), content.length));
-    }
-
-    private static MessageDigest newMd5() {
-        try {
-            return MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("MD5 is part of every Java platform", e);
-        }
     }
 
     final long length() {

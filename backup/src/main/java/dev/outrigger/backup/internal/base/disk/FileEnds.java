@@ -1,11 +1,10 @@
 package dev.outrigger.backup.internal.base.disk;
 
+import dev.outrigger.file.internal.Digests;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
 
 /** The first and the last bytes of a file, where engines keep its id, its header and its checksum. Immutable. */
@@ -53,11 +52,6 @@ public final class FileEnds {
 
     /** Returns 64 bits of the SHA-256 of both ends. A CRC would be the same for all pages that end with their own CRC. */
     public long hash() {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(both))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java runtime has no SHA-256", e);
-        }
+        return ByteBuffer.wrap(Digests.sha256().digest(both)).getLong();
     }
 }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.text.Bounds;
 import java.util.Optional;
 
 /**
@@ -14,8 +15,6 @@ import java.util.Optional;
 public record TaskQuery(Optional<TaskState> state, Optional<TaskId> before, int limit) {
 
     public TaskQuery {
-        if (limit < 1) {
-            throw new IllegalArgumentException("limit: " + limit + " (expected: >= 1)");
-        }
+        Bounds.requireAtLeast(1, "limit", limit);
     }
 }

@@ -6,6 +6,7 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
+import dev.outrigger.text.Bounds;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -61,7 +62,8 @@ public final class TaskQueueBuilder {
      * not wait for each other. At least 1, which is the default.
      */
     public TaskQueueBuilder workers(int number) {
-        this.workers = requireAtLeast(1, "workers", number);
+        Bounds.requireAtLeast(1, "workers", number);
+        this.workers = number;
         return this;
     }
 
@@ -78,13 +80,15 @@ public final class TaskQueueBuilder {
 
     /** Sets how many tasks can wait, at least 1, before new ones are refused. Default: 10,000. */
     public TaskQueueBuilder maxPending(int number) {
-        this.maxPending = requireAtLeast(1, "max pending", number);
+        Bounds.requireAtLeast(1, "max pending", number);
+        this.maxPending = number;
         return this;
     }
 
     /** Sets how many ended tasks are kept; the oldest are removed. Default: 1,000. */
     public TaskQueueBuilder historyLimit(int number) {
-        this.historyLimit = requireAtLeast(0, "history limit", number);
+        Bounds.requireAtLeast(0, "history limit", number);
+        this.historyLimit = number;
         return this;
     }
 
@@ -152,12 +156,5 @@ public final class TaskQueueBuilder {
      */
     public TaskQueue build() {
         return new TaskQueue(this);
-    }
-
-    private static int requireAtLeast(int min, String name, int number) {
-        if (number < min) {
-            throw new IllegalArgumentException(name + ": " + number + " (expected: >= " + min + ")");
-        }
-        return number;
     }
 }

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.text.Bounds;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.function.Supplier;
@@ -51,9 +52,7 @@ public record BackupContext(
 
     /** @throws IllegalArgumentException if {@code parallelShards} is negative */
     public BackupContext {
-        if (parallelShards < 0) {
-            throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 0)");
-        }
+        Bounds.requireAtLeast(0, "parallel shards", parallelShards);
     }
 
     /** Returns a request for a message, with the prefix of the admin API before its path. */

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.text.Bounds;
 
 /**
  * The node that tables are restored to, and the settings of restores.
@@ -31,9 +32,7 @@ public record RestoreContext(
 
     /** @throws IllegalArgumentException if {@code parallelShards} is less than 1 */
     public RestoreContext {
-        if (parallelShards < 1) {
-            throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 1)");
-        }
+        Bounds.requireAtLeast(1, "parallel shards", parallelShards);
     }
 
     /** Creates the settings of a node whose rehearsals have the throttle of its restores, and that knows no file. */

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.repository.retention;
 import dev.outrigger.backup.internal.base.calendar.Schedule;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.text.Bounds;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -26,9 +27,7 @@ public record RetentionRule(
 
     /** @throws IllegalArgumentException if the number is below 1 */
     public RetentionRule {
-        if (newerBackups < 1) {
-            throw new IllegalArgumentException("newer backups: " + newerBackups + " (expected: >= 1)");
-        }
+        Bounds.requireAtLeast(1, "newer backups", newerBackups);
     }
 
     /** Creates a rule without a calendar. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
+import dev.outrigger.text.Bounds;
 import java.util.regex.Pattern;
 
 /**
@@ -17,17 +18,11 @@ public record ArchiveSummary(long bytes, String sha256, long rawBytes, long entr
 
     /** @throws IllegalArgumentException if a number is negative, or the hash is malformed */
     public ArchiveSummary {
-        requireNotNegative("bytes", bytes);
-        requireNotNegative("raw bytes", rawBytes);
-        requireNotNegative("entries", entries);
+        Bounds.requireAtLeast(0, "bytes", bytes);
+        Bounds.requireAtLeast(0, "raw bytes", rawBytes);
+        Bounds.requireAtLeast(0, "entries", entries);
         if (!SHA_256.matcher(sha256).matches()) {
             throw new IllegalArgumentException("sha256: '" + sha256 + "' (expected: 64 of 0-9 and a-f)");
-        }
-    }
-
-    private static void requireNotNegative(String name, long value) {
-        if (value < 0) {
-            throw new IllegalArgumentException(name + ": " + value + " (expected: >= 0)");
         }
     }
 }
