@@ -14,12 +14,10 @@ import org.slf4j.event.Level;
  *
  * @param probe whether the request is a health probe, or as routine as one. The level is DEBUG for probes; for other requests it is INFO if they succeed, ERROR
  *     if their status is 500, and WARN for the rest
- * @param caller the client
  * @param method the label of the HTTP method
  * @param route the template of the route, or {@code unmatched}
  * @param subject the details that the handler provided
  * @param status the status code, if a response was started
- * @param outcome how the request ended
  * @param durationNanos the time from the end of the request's head to the end of the response
  * @param bytes the size of the response, head included, as far as it was written to the socket
  * @param reason why the server refused to read the request, in fixed words of its own; else empty

@@ -16,10 +16,7 @@ import org.jspecify.annotations.Nullable;
  * One phase of a request that changes something, written as one line of the log {@code outrigger.audit} with the level INFO. The line
  * contains the path, which names the changed object, but not the query or the body. Immutable.
  *
- * @param phase the phase of the request
  * @param time the time of the event; the line may be written later
- * @param caller the client
- * @param method the HTTP method
  * @param route the template of the route
  * @param path the decoded path
  * @param subject the details that the handler provided

@@ -7,9 +7,7 @@ import java.util.Optional;
 /**
  * Identifies a request and its client. Immutable.
  *
- * @param requestId the id of the request
  * @param trace the trace of the request, if it has one
- * @param address the address of the client
  * @param principal the authenticated name of the client
  */
 public record CallerInfo(String requestId, Optional<TraceParent> trace, String address, Optional<String> principal) {

@@ -7,10 +7,8 @@ import java.util.Optional;
  * The requests of one client. Immutable.
  *
  * @param id identifies the client; the same after a restart
- * @param address the address of the client
  * @param userAgent the header {@code User-Agent}, truncated to 256 bytes
  * @param principal the authenticated name of the client
- * @param total the statistics of all requests
  * @param routes the statistics by route, in the order of the route table, without routes that have no requests
  */
 public record ClientReport(
@@ -25,7 +23,6 @@ public record ClientReport(
      * The requests of the client to one route.
      *
      * @param route the template of the route, or {@code unmatched}
-     * @param summary the statistics
      */
     public record RouteSummary(String route, RequestSummary summary) {}
 }

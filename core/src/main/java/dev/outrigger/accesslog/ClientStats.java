@@ -58,7 +58,6 @@ public final class ClientStats {
      * @param route the index of its route in the list that was passed to the table
      * @param error whether the status was 4xx or 5xx, or the response is incomplete
      * @param bytes the size of the response
-     * @param durationNanos the duration in nanoseconds
      * @param nowMillis the current time, in milliseconds since the epoch
      */
     public void record(int route, boolean error, long bytes, long durationNanos, long nowMillis) {

@@ -34,7 +34,6 @@ public final class OpenApiDocument {
     /**
      * Creates the document.
      *
-     * @param title the title of the API
      * @param version the version of the API
      * @param hostRoutes the routes in the table that are the host's; their schemas keep their names
      * @throws IllegalArgumentException if two different schemas of the host, or two of the library, have the same name

@@ -13,7 +13,6 @@ import java.util.List;
  * Content in several small arrays, which a small heap can place more easily than a large one. The arrays are not copied.
  *
  * @param chunks of equal length; they are filled in order
- * @param length of the content in bytes
  */
 public record ChunkedBytes(List<byte[]> chunks, long length) {
 

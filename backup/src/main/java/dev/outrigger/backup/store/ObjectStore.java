@@ -129,7 +129,6 @@ public interface ObjectStore extends AutoCloseable {
     /**
      * Reads the first bytes of an object, if it exists.
      *
-     * @param maxBytes the maximum number of bytes
      * @throws StoreException also if the store gives fewer bytes than the object has
      */
     default Optional<byte[]> read(ObjectName name, int maxBytes) throws IOException {
@@ -235,11 +234,7 @@ public interface ObjectStore extends AutoCloseable {
         return name -> Optional.empty();
     }
 
-    /**
-     * Returns the directories or prefixes directly below this location, in no order. Leaves out those whose names no location can have.
-     *
-     * @param limit the maximum number of them
-     */
+    /** Returns the directories or prefixes directly below this location, in no order. Leaves out those whose names no location can have. */
     default List<Location> children(int limit) throws IOException {
         return List.of();
     }

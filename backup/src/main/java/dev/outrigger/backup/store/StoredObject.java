@@ -3,8 +3,6 @@ package dev.outrigger.backup.store;
 /**
  * The metadata of an object.
  *
- * @param name of the object
- * @param bytes the length of the object
  * @param version changes whenever the object is replaced: an ETag, or attributes of a file
  */
 public record StoredObject(ObjectName name, long bytes, String version) {

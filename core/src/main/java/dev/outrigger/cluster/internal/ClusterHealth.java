@@ -13,7 +13,6 @@ import java.util.function.Function;
 /**
  * The health of the whole cluster, as one member sees it. Immutable.
  *
- * @param members the number of members
  * @param self the address of this node
  * @param problems the members that are not well, this one included; those that are away first, by address, then the worst
  * @param missing the shards that are available on none of the members that answer

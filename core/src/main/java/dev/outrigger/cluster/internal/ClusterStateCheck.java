@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterStateCheck implements HealthCheck {
 
-    /** The name of the check. */
     public static final String NAME = "cluster-up";
 
-    /** The options of the check. */
     public static final CheckOptions OPTIONS = CheckOptions.readiness()
             .scope(CheckScope.CLUSTER)
             .interval(Duration.ofSeconds(1))

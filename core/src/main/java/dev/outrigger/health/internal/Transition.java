@@ -9,8 +9,6 @@ import org.slf4j.event.Level;
  *
  * @param level how urgent the change is: ERROR if the node is not live any more, WARN if something else turned bad, else INFO
  * @param subject what changed: {@code lifecycle}, {@code health}, {@code ready}, {@code traffic}, or {@code check:NAME}
- * @param from the status before
- * @param to the status after
  * @param reason the cause, shown to authorised readers only; empty if there is none
  * @param explanation the cause and what to do about it now, for the log: later the advice may not apply any more
  * @param stack the stack of the thread that a hanging check runs on, shown to authorised readers only; else empty

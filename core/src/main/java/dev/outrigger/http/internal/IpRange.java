@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
  * A range of addresses in CIDR notation, or a single address. An IPv6 range does not contain IPv4 addresses, except if it is a
  * range of IPv4-mapped addresses: {@code ::ffff:10.0.0.0/104} is {@code 10.0.0.0/8}.
  *
- * @param first the lowest address
  * @param prefixLength the number of leading bits that all addresses of the range share: 0 to 32 for IPv4, 0 to 128 for IPv6
  */
 public record IpRange(IpAddress first, int prefixLength) {

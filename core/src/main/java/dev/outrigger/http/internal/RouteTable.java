@@ -114,7 +114,6 @@ public final class RouteTable {
     /**
      * The result of a lookup by path.
      *
-     * @param routes the routes of the path
      * @param path the decoded path, without the prefix of the sidecar
      * @param parameters the decoded values of the path parameters
      */

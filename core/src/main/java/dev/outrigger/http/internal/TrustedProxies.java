@@ -31,7 +31,6 @@ public final class TrustedProxies {
     /**
      * Returns the address of the client that sent a request.
      *
-     * @param proxies the addresses of the trusted proxies
      * @param peer the other end of the connection; if it is not a trusted proxy, it is the client
      * @param forwardedFor all values of {@code X-Forwarded-For}, in the order sent
      * @return the client; if all addresses are trusted proxies, the leftmost address, or the peer if the header is missing; empty

@@ -25,8 +25,6 @@ record ThreadSnapshot(List<Entry> threads) {
     /**
      * One thread.
      *
-     * @param id the id of the thread
-     * @param name the name of the thread
      * @param state the state in lower case
      * @param daemon whether the thread is a daemon
      * @param deadlocked whether the thread is part of a deadlock

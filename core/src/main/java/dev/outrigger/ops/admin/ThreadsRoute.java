@@ -54,7 +54,6 @@ public final class ThreadsRoute {
 
     private ThreadsRoute() {}
 
-    /** Returns the route. */
     public static Route of() {
         return of(ThreadSnapshot::take);
     }

@@ -39,7 +39,6 @@ public final class TransitionsRoute {
 
     private TransitionsRoute() {}
 
-    /** Returns the route. */
     public static Route of(HealthMonitor monitor) {
         return OptionalRoute.ADMIN_TRANSITIONS.draft().describedBy(OPERATION).handledBy(request -> {
             request.notes().periodic(); // The status page asks.

@@ -10,7 +10,6 @@ import java.util.Optional;
  * Selects shards: {@code ?shard_status=unavailable&limit=100&after=41}. Immutable.
  *
  * @param status the status of the selected shards; empty for any
- * @param limit the maximum number of shards
  * @param after selects only shards with a higher id
  */
 record ShardPageQuery(Optional<ShardStatus> status, int limit, int after) {

@@ -84,7 +84,6 @@ public final class SummaryRoute implements Handler {
         return route;
     }
 
-    /** Returns the route. */
     public Route route() {
         return Route.get(MemberSummary.PATH)
                 .lane(Lane.LOOP)

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The format and the compression that a scraper prefers. Immutable.
  *
- * @param accept the value of {@code Accept}
- * @param acceptEncoding the value of {@code Accept-Encoding}
  * @param format the exposition format that follows from it
  * @param gzip whether the scraper accepts a compressed body
  */

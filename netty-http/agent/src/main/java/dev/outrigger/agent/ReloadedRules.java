@@ -59,7 +59,6 @@ final class ReloadedRules implements Supplier<JmxRules> {
     /**
      * Reads the first rules, and logs the warnings of the whole document.
      *
-     * @param log takes the warnings
      * @throws ExporterFileException if the file cannot be used
      */
     ReloadedRules(First first, boolean namesOf020, LongSupplier nanos, Consumer<String> log) {

@@ -11,7 +11,6 @@ public abstract class StoppedTablesOwner {
 
     final Finder finder;
 
-    /** @param finder of the tables */
     protected StoppedTablesOwner(Finder finder) {
         this.finder = finder;
     }

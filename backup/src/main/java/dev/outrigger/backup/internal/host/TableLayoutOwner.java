@@ -5,7 +5,6 @@ public abstract class TableLayoutOwner {
 
     final TableLayout layout;
 
-    /** @param layout of the tables */
     protected TableLayoutOwner(TableLayout layout) {
         this.layout = layout;
     }

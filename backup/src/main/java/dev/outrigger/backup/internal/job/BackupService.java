@@ -47,7 +47,6 @@ public final class BackupService {
      *
      * @param tables in the requested order; empty for all tables
      * @param rule that may delete the backup; empty if only an operator may
-     * @return the job
      * @throws RejectedRequestException if the location is not allowed, the store is not suitable, the id is in use, or a table does not exist
      * @throws IOException if the store fails
      */

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 /**
  * The persistent state of jobs: task records and the plans of restores.
  *
- * @param tasks stores the task records
  * @param plans stores the plans, in files or in a store of the host, which is not closed
  * @param replacement stores what the node has found out since the directory was new
  * @param toolRestores stores what the node has learned of restores by the backup tool

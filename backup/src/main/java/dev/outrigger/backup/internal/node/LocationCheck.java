@@ -23,10 +23,8 @@ import java.util.function.Predicate;
  */
 public final class LocationCheck implements HealthCheck {
 
-    /** The name of the check. */
     public static final String NAME = "backup-locations";
 
-    /** The options of the check. */
     public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
 
     /** Enough for a directory, and well below the timeout of the check. The next call has the result of a slower trial. */

@@ -16,10 +16,8 @@ import java.util.function.Supplier;
  */
 public final class StateDirectoryCheck implements HealthCheck {
 
-    /** The name of the check. */
     public static final String NAME = "backup-state";
 
-    /** The options of the check. */
     public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
 
     private static final int PROBE_BYTES = 4096;
@@ -29,7 +27,6 @@ public final class StateDirectoryCheck implements HealthCheck {
     private final Runnable writable;
 
     /**
-     * @param directory the state directory
      * @param unreadablePlans returns where they are
      * @param writable called each time that the directory can be written
      */

@@ -10,7 +10,6 @@ import java.util.Optional;
 /**
  * A missing or corrupt file of a backup.
  *
- * @param file the name of the file
  * @param shardName the name of the shard that the file contains, if it is an archive and the shard has a name
  */
 public record DamagedFile(ObjectName file, Optional<String> shardName, Damage damage) {

@@ -15,8 +15,6 @@ import java.util.Optional;
  * @param token the token in the manifest; empty if the manifest is corrupt
  * @param decrypted false if only lengths and hashes were checked: the node lacked the key, or has read a newer backup of the series in full
  * @param fine the number of undamaged files
- * @param missing the number of missing files
- * @param corrupt the number of corrupt files
  * @param findings the first 1,000 damaged files: tables by name, the metadata of each table before its shards; only the manifest if it is
  *     corrupt
  */

@@ -14,7 +14,6 @@ import java.util.Optional;
 /**
  * The version of a regular file. Other files are not objects.
  *
- * @param bytes the length of the file
  * @param modified with nanoseconds, if the file system has them
  * @param key unique among the files of a device
  */

@@ -39,9 +39,7 @@ final class S3ConditionalWrites {
     /**
      * One write.
      *
-     * @param name of the object
      * @param token stored in the object's metadata
-     * @param bytes the length of the object
      */
     record Write(ObjectName name, String token, long bytes) {
 

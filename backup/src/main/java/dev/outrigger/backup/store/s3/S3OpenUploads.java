@@ -27,12 +27,7 @@ final class S3OpenUploads {
         this.bucket = bucket;
     }
 
-    /**
-     * An open upload.
-     *
-     * @param name of the object that is uploaded
-     * @param id of the upload
-     */
+    /** An open upload. */
     record OpenUpload(ObjectName name, String id) {}
 
     /**

@@ -7,7 +7,6 @@ import dev.outrigger.metrics.internal.RouteMeter;
  *
  * @param template the template of the path, or {@code unmatched}
  * @param index the position of the path in the route table, starting at 1; 0 for requests that match no path
- * @param meter counts the requests
  */
 public record MeteredRoute(String template, int index, RouteMeter meter) {
 

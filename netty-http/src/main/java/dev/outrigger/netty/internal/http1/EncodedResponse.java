@@ -11,7 +11,6 @@ import java.util.Map;
  * connection, request id) are added when it is sent.
  *
  * @param head the status line and the header fields, without the empty line at the end
- * @param body the body
  */
 public record EncodedResponse(byte[] head, byte[] body) {
 

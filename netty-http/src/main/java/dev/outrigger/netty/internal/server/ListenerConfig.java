@@ -7,6 +7,5 @@ import java.util.Optional;
  * An address for a server, and what belongs to it alone.
  *
  * @param context its connections, its routes and who may call them, and the objects that all addresses share
- * @param tls enables TLS, if present
  */
 public record ListenerConfig(BindAddress address, ServerContext context, Optional<TlsSource> tls) {}

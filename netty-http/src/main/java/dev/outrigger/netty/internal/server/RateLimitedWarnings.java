@@ -23,7 +23,6 @@ public final class RateLimitedWarnings {
     private final CachedClock clock;
     private final Map<Kind, LastWarning> lastWarnings = new EnumMap<>(Kind.class);
 
-    /** The kinds of warnings. */
     enum Kind {
         ADDRESS_NOT_ALLOWED(
                 "A connection was refused: the client's address is not on the allowlist",

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The source of the server's certificate and private key.
  *
- * @param files the files to read
  * @param parser creates the key managers from the contents of the files
  */
 public record TlsIdentity(List<Path> files, WatchedFiles.Parser<Keys> parser) {

@@ -15,7 +15,6 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /**
  * The source of the authorities that the server trusts for client certificates.
  *
- * @param files the files to read
  * @param parser creates the trust manager from the contents of the files
  */
 public record TlsTrust(List<Path> files, WatchedFiles.Parser<X509ExtendedTrustManager> parser) {

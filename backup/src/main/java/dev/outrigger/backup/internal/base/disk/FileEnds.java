@@ -23,7 +23,6 @@ public final class FileEnds {
      * Reads the ends, and skips what lies between them.
      *
      * @param in at the beginning of the file
-     * @param bytes the length of the file
      * @throws EOFException if the file is shorter
      */
     public static FileEnds read(InputStream in, long bytes) throws IOException {

@@ -239,7 +239,6 @@ public final class DocumentStore<D> implements AutoCloseable {
         }
     }
 
-    /** Returns whether the store is closed. */
     public synchronized boolean isClosed() {
         return closed;
     }

@@ -13,10 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The metadata of an archive and its shard, stored before the first file.
  *
  * @param product the name of the product that wrote the archive
- * @param productVersion the version of the product
  * @param createdAt when the backup was requested, stored with milliseconds
  * @param nodeId the node that wrote the archive
- * @param table the table of the shard
  * @param shard describes the shard, including the applied index of its log
  */
 public record ArchiveHeader(

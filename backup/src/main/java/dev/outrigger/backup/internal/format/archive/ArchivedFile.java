@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.format.archive.tar.EntryName;
  * A file in the list at the beginning of an archive.
  *
  * @param name the path of the file within the shard
- * @param bytes the length of the file
  */
 record ArchivedFile(EntryName name, long bytes) {
 

@@ -13,7 +13,6 @@ import java.util.List;
 /**
  * The first entry of an archive: its metadata, and the first list of files.
  *
- * @param header the metadata
  * @param files the files that follow, in the order of the archive
  * @param isContinued whether the archive has further lists
  */

@@ -9,7 +9,6 @@ import java.util.function.LongConsumer;
 /**
  * Limits, reports and cancels a transfer. The transferring thread calls it for each piece of at most 1 MiB.
  *
- * @param throttle limits the transfer rate
  * @param progress receives the number of bytes that were transferred since its last call
  * @param cancellation throws a {@link CancellationException} if the transfer is canceled; the transferring call throws it, too
  */

@@ -18,8 +18,6 @@ import java.util.Optional;
 /**
  * A file of a backup, as its manifest lists it.
  *
- * @param name of the file at the location
- * @param bytes the length of the file
  * @param sha256 of the whole file, as it is stored
  * @param recipients to which the file is encrypted; a document names them once for all its files
  */

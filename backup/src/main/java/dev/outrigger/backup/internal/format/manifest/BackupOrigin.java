@@ -9,7 +9,6 @@ import java.util.Optional;
 /**
  * Who made a backup, and for which retention rule. Backups of earlier versions do not have this, and no rule deletes them.
  *
- * @param writer of the backup
  * @param sequence orders the backups of a writer; grows with each of them, and does not depend on a clock; 1 or more
  * @param rule that may delete the backup; empty if only an operator may
  * @param stamp empty for backups of releases before 0.6.0

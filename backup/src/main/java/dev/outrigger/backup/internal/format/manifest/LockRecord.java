@@ -55,7 +55,6 @@ public record LockRecord(
     /**
      * Files of a table that may exist: its metadata and some archives. A table has another entry for each attempt at its files.
      *
-     * @param name of the table
      * @param shards the ids of its shards. None if they were not known yet: then the metadata lists them, and is written first
      * @param suffix of the names of the files, as in {@link BackupNames}
      * @param encrypted whether they are; an earlier attempt may have had other keys

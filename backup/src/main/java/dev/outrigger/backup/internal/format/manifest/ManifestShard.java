@@ -16,7 +16,6 @@ import java.util.Optional;
 /**
  * A shard in a manifest.
  *
- * @param id of the shard
  * @param name of the shard, if it has one; an invalid name is dropped
  * @param file the archive of the shard, or its list of pieces
  * @param rawBytes the uncompressed length of the archive

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /**
  * A table in a manifest.
  *
- * @param name of the table
  * @param error why the table failed, for people; present only if it failed
  * @param metadata describes the table; present only if the backup contains the table
  * @param shards ascending by id

@@ -17,7 +17,6 @@ import java.util.Set;
 /**
  * The metadata of a table in a backup, stored beside the archives of its shards.
  *
- * @param name of the table
  * @param description provided by the host
  * @param shards ascending by id
  */

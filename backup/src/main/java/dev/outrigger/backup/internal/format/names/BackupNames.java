@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
  * <p>Ids and table names may contain dashes, so the name of a {@linkplain DataFileName data file} does not tell its backup. To
  * find the files of a backup, read its manifest or its lock.
  *
- * @param id of the backup
  * @param suffix of the names of data files; empty, or random if the names without it may have been used: {@code ~k3x9q1}
  * @param encrypted whether the names of archives and metadata end with {@code .age}
  * @param pieces whether each shard has a list of pieces in place of an archive

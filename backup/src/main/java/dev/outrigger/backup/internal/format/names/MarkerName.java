@@ -12,8 +12,6 @@ import java.util.stream.Stream;
  * The name of a marker of a restore or a deletion, such as {@code b1-cluster-restore-0123456789abcdef0123456789abcdef.json}. Each restore and
  * each deletion has its own, so no process can remove the marker of another by mistake.
  *
- * @param id of the backup
- * @param kind of the marker
  * @param key the id of the restore, or random digits that identify the deletion
  */
 public record MarkerName(BackupId id, Kind kind, String key) implements BackupRecordName {
@@ -22,7 +20,6 @@ public record MarkerName(BackupId id, Kind kind, String key) implements BackupRe
             + Stream.of(Kind.values()).map(kind -> kind.label).collect(Collectors.joining("|"))
             + ")-([0-9a-f-]{32,36})\\.json");
 
-    /** The kinds of markers. */
     public enum Kind {
         /** A restore uses the backup. */
         RESTORE("restore"),

@@ -8,14 +8,11 @@ import java.util.Locale;
  * An event of a task. Immutable.
  *
  * @param id increases with each event of a task, also over restarts
- * @param kind the kind of the event
- * @param time the time of the event
  * @param task the task after the event
  * @param line the text that the handler logged; empty for other kinds
  */
 public record TaskEvent(long id, Kind kind, Instant time, Task task, String line) {
 
-    /** The kinds of events. */
     public enum Kind {
 
         /** The state has changed, or a new watcher gets the current one. */

@@ -14,7 +14,6 @@ public final class TaskRefusedException extends IllegalStateException implements
         this.reason = reason;
     }
 
-    /** Returns the reason. */
     public Reason reason() {
         return reason;
     }

@@ -15,7 +15,6 @@ public final class TaskStoreException extends IllegalStateException implements E
         this.reason = reason;
     }
 
-    /** Returns the reason. */
     public Reason reason() {
         return reason;
     }

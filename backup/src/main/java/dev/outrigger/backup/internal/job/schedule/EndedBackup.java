@@ -28,7 +28,6 @@ import java.util.Optional;
  * How a backup has ended, or a scheduled run that could not begin one.
  *
  * @param job the id of the job on the member that ran it
- * @param at when it ended
  * @param allTables whether it was a backup of all tables
  * @param error why it is not complete, for people; empty if there is nothing to add
  */

@@ -53,7 +53,6 @@ import java.util.stream.Stream;
  */
 public final class LatestBackups {
 
-    /** The name of the check. */
     public static final String CHECK = "backup-latest";
 
     /** Not critical, since the node serves its data all the same. */

@@ -9,12 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A job that runs on a schedule.
- *
- * @param kind of the job
- * @param location of the backups
- */
+/** A job that runs on a schedule. */
 public record ScheduledJob(Kind kind, Location location) {
 
     /** What is done. */

@@ -27,7 +27,6 @@ public interface PeerClient {
     /**
      * The response of a peer's sidecar.
      *
-     * @param status the HTTP status code
      * @param body the bounded body
      */
     record Response(int status, byte[] body) {

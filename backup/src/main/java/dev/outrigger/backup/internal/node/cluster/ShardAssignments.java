@@ -107,7 +107,6 @@ final class ShardAssignments {
     /**
      * An assignment that has ended.
      *
-     * @param request of the shards
      * @param result the written shards; empty if the assignment failed
      * @param reason of the failure, or of the failure that it is if the result is not accepted; for people
      * @param storeFailure if that was the reason

@@ -19,12 +19,10 @@ import java.util.regex.Pattern;
  * lock at the location.
  *
  * @param id of the request; the same for a renewal
- * @param backup that the shards belong to
  * @param location of the backup, in canonical form
  * @param token of the backup's writer, as in the lock
  * @param attemptId of the writer, as in the lock; requests of earlier attempts are invalid
  * @param createdAt when the backup was requested
- * @param table that the shards belong to
  * @param shards the ids of the shards
  * @param suffix of the names of the archives, as in the lock
  * @param recipients to which the archives are encrypted, as in the lock

@@ -15,8 +15,6 @@ import java.util.Optional;
 /**
  * The fields that the bodies of all backup requests share.
  *
- * @param id of the backup
- * @param location of the backup
  * @param tables by name, in the requested order; empty for all tables
  * @param rule that may delete the backup; empty if only an operator may
  */

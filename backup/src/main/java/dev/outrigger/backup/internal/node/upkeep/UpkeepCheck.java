@@ -32,10 +32,8 @@ import java.util.stream.Collectors;
  */
 public final class UpkeepCheck implements HealthCheck {
 
-    /** The name of the check. */
     public static final String NAME = "backup-upkeep";
 
-    /** The options of the check. */
     public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
 
     /** Enough for a small directory, and well below the timeout of the check. The next call has the result of a slower survey. */

@@ -16,13 +16,10 @@ import java.util.Optional;
 /**
  * The request for a backup. Its job stores it between attempts.
  *
- * @param id of the backup
- * @param location of the backup
  * @param tables in the requested order; empty for all tables
  * @param token by which the writer recognizes its own lock and manifest
  * @param requestedAt when the backup was requested
  * @param rule that may delete the backup; empty if only an operator may
- * @param requester who wants the backup
  */
 public record BackupRequest(
         BackupId id,

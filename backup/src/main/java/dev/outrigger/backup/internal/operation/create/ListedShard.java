@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 /**
  * A shard and its files.
  *
- * @param snapshot of the shard
  * @param files all files of the shard, in the list of the host, which may create them when they are read
  */
 public record ListedShard(ShardSnapshot snapshot, List<ShardFile> files) {

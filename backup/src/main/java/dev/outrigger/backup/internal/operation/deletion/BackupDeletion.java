@@ -211,7 +211,6 @@ public final class BackupDeletion {
     /**
      * Removes the files of a deleted backup. Does nothing if there are none, or the backup is not deleted.
      *
-     * @return what was removed
      * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped; the next call continues
      * @throws IOException if the store fails; the next call continues
      */

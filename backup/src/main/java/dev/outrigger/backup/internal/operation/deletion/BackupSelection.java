@@ -10,7 +10,6 @@ import java.util.Optional;
 /**
  * The backups of one writer that an operator deletes together.
  *
- * @param writer of the backups
  * @param rule for which they were made; empty for all
  * @param before the store received their manifests before this time; empty for all
  * @param last whether to delete the last good copies of tables too

@@ -102,7 +102,6 @@ public final class GarbageCollection {
      * Runs the collection.
      *
      * @param givenUp an unfinished backup that an operator aborts, because its writer is dead
-     * @return what was removed
      * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped; the next collection continues
      * @throws IOException if the store fails; the next collection continues
      */

@@ -13,7 +13,6 @@ import java.util.Map;
  * @param leftAlone the backups that are not completely removed, because a file may belong to another backup, a manifest or lock is unreadable,
  *     or another node has not finished them for a day
  * @param files the number of removed archives, lists, pieces and metadata files
- * @param bytes the total size of these files
  * @param abortedUploads the number of removed unfinished writes: open uploads and temporary files
  * @param orphans the number of files with names of backups that no manifest and no lock names, and of pieces without a member file; they are kept
  * @param pieceBytes the total size of the pieces that stay, for each series that was swept

@@ -24,8 +24,6 @@ import java.util.stream.Collectors;
  * The plan of a restore with the progress of each member. This is the whole persistent state of a restore. In a cluster, all members read
  * and change the same document. A single node is the only member.
  *
- * @param restore the id of the restore
- * @param backup to restore from
  * @param location of the backup, in canonical form
  * @param token of the backup's writer; another backup with the same id has another token
  * @param replaces whether existing tables may be replaced

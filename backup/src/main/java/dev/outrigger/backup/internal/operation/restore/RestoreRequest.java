@@ -9,8 +9,6 @@ import java.util.Map;
 /**
  * A request for a restore.
  *
- * @param backup to restore from
- * @param location of the backup
  * @param tables by their names in the backup, in the requested order; empty for all tables
  * @param mode what to do if a table exists already
  * @param renamed the new names of tables, by their names in the backup

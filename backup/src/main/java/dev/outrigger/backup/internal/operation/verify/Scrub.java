@@ -75,7 +75,6 @@ public final class Scrub {
      *
      * @param backups the number of verified backups
      * @param fine the number of undamaged files
-     * @param missing the number of missing files
      * @param corrupt the number of corrupt files; a corrupt manifest counts as one
      * @param damaged the results of the damaged backups, sorted by id
      * @param archived the backups that were passed over, since they cannot be read now

@@ -21,7 +21,6 @@ import java.util.random.RandomGenerator;
  * @param bootId names this run of the node's process
  * @param product the product whose data is backed up
  * @param source the tables to back up
- * @param throttle limits the transfer rate
  * @param parallelShards how many shards are written or verified at once; 0 if the thread of the job does it, which nobody may interrupt
  *     then
  * @param compression of the archives; its workers are used only for tables with one shard

@@ -11,8 +11,6 @@ import dev.outrigger.text.Bounds;
  *
  * @param product the name of the product whose backups are accepted
  * @param target puts restored tables in place
- * @param plans stores the plans of restores
- * @param throttle limits the transfer rate
  * @param rehearsalThrottle takes its place in a rehearsal
  * @param parallelShards how many shards are fetched at once; 1 or more
  * @param damageListener receives the damage that a restore finds

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 /**
  * When backups that were made for a rule may be deleted. Immutable.
  *
- * @param name of the rule
  * @param newerBackups how many newer good backups of the same rule must exist; 1 or more
  * @param minAge how old the backup must be by the clock of the store; empty if the age does not matter
  * @param calendar keeps further backups; empty if the rule keeps no periods

@@ -233,7 +233,6 @@ public final class WriterBackups {
      * of backups caches the store's time of a manifest by its ETag, so it can use an old date until a restart.
      *
      * @param entries the index of the writer
-     * @param knownResults of verifications
      * @param summaries of the backups that exist
      */
     public Map<BackupId, String> describe(
