@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.format.manifest;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
-import dev.outrigger.backup.internal.format.archive.tar.Digests;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.file.internal.Digests;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.io.EOFException;
@@ -18,8 +18,6 @@ import java.util.Optional;
 /**
  * A file of a backup, as its manifest lists it.
  *
- * @param name of the file at the location
- * @param bytes the length of the file
  * @param sha256 of the whole file, as it is stored
  * @param recipients to which the file is encrypted; a document names them once for all its files
  */

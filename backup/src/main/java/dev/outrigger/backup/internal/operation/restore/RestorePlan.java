@@ -24,8 +24,6 @@ import java.util.stream.Collectors;
  * The plan of a restore with the progress of each member. This is the whole persistent state of a restore. In a cluster, all members read
  * and change the same document. A single node is the only member.
  *
- * @param restore the id of the restore
- * @param backup to restore from
  * @param location of the backup, in canonical form
  * @param token of the backup's writer; another backup with the same id has another token
  * @param replaces whether existing tables may be replaced
@@ -65,19 +63,6 @@ public record RestorePlan(
         obstacles = Map.copyOf(obstacles);
     }
 
-    /** Creates a plan in which no member has an obstacle. */
-    public RestorePlan(
-            RestoreId restore,
-            BackupId backup,
-            String location,
-            String token,
-            boolean replaces,
-            NodeAddress coordinator,
-            boolean isDraft,
-            List<PlannedTable> tables) {
-        this(restore, backup, location, token, replaces, coordinator, isDraft, tables, Map.of());
-    }
-
     /** Tells whether a document in the plan store is the plan of a restore. */
     public static boolean isPlan(RestoreId name) {
         return !name.value().startsWith(SCHEDULE_PREFIX);
@@ -90,12 +75,12 @@ public record RestorePlan(
 
     /** Returns a copy that no member runs yet. */
     public RestorePlan draftedBy(NodeAddress member) {
-        return new RestorePlan(restore, backup, location, token, replaces, member, true, tables);
+        return new RestorePlan(restore, backup, location, token, replaces, member, true, tables, Map.of());
     }
 
     /** Returns a copy that members run. */
     public RestorePlan activated() {
-        return new RestorePlan(restore, backup, location, token, replaces, coordinator, false, tables);
+        return new RestorePlan(restore, backup, location, token, replaces, coordinator, false, tables, Map.of());
     }
 
     /** Returns a copy whose job another member has. */

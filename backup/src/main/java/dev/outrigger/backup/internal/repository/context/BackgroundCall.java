@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository.context;
 
 import dev.outrigger.log.Log;
+import dev.outrigger.concurrent.Waits;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +116,7 @@ public final class BackgroundCall<T> {
         for (BackgroundCall<?> each : calls) {
             each.ownThread.ifPresent(threads::add);
         }
-        Interrupts.join(threads, timeout);
+        Waits.join(threads, timeout);
     }
 
     /** Waits a short time for closed calls. Closes the stores first, since only that ends a request that hangs. */

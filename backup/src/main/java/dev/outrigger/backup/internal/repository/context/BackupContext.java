@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.naming.LibraryNames;
+import dev.outrigger.text.Bounds;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.function.Supplier;
@@ -20,7 +21,6 @@ import java.util.random.RandomGenerator;
  * @param bootId names this run of the node's process
  * @param product the product whose data is backed up
  * @param source the tables to back up
- * @param throttle limits the transfer rate
  * @param parallelShards how many shards are written or verified at once; 0 if the thread of the job does it, which nobody may interrupt
  *     then
  * @param compression of the archives; its workers are used only for tables with one shard
@@ -51,9 +51,7 @@ public record BackupContext(
 
     /** @throws IllegalArgumentException if {@code parallelShards} is negative */
     public BackupContext {
-        if (parallelShards < 0) {
-            throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 0)");
-        }
+        Bounds.requireAtLeast(0, "parallel shards", parallelShards);
     }
 
     /** Returns a request for a message, with the prefix of the admin API before its path. */

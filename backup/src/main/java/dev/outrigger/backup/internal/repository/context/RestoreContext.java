@@ -4,14 +4,13 @@ import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.text.Bounds;
 
 /**
  * The node that tables are restored to, and the settings of restores.
  *
  * @param product the name of the product whose backups are accepted
  * @param target puts restored tables in place
- * @param plans stores the plans of restores
- * @param throttle limits the transfer rate
  * @param rehearsalThrottle takes its place in a rehearsal
  * @param parallelShards how many shards are fetched at once; 1 or more
  * @param damageListener receives the damage that a restore finds
@@ -31,9 +30,7 @@ public record RestoreContext(
 
     /** @throws IllegalArgumentException if {@code parallelShards} is less than 1 */
     public RestoreContext {
-        if (parallelShards < 1) {
-            throw new IllegalArgumentException("parallel shards: " + parallelShards + " (expected: >= 1)");
-        }
+        Bounds.requireAtLeast(1, "parallel shards", parallelShards);
     }
 
     /** Creates the settings of a node whose rehearsals have the throttle of its restores, and that knows no file. */

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.repository.retention;
 import dev.outrigger.backup.internal.base.calendar.Schedule;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.text.Bounds;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.stream.Stream;
 /**
  * When backups that were made for a rule may be deleted. Immutable.
  *
- * @param name of the rule
  * @param newerBackups how many newer good backups of the same rule must exist; 1 or more
  * @param minAge how old the backup must be by the clock of the store; empty if the age does not matter
  * @param calendar keeps further backups; empty if the rule keeps no periods
@@ -26,9 +26,7 @@ public record RetentionRule(
 
     /** @throws IllegalArgumentException if the number is below 1 */
     public RetentionRule {
-        if (newerBackups < 1) {
-            throw new IllegalArgumentException("newer backups: " + newerBackups + " (expected: >= 1)");
-        }
+        Bounds.requireAtLeast(1, "newer backups", newerBackups);
     }
 
     /** Creates a rule without a calendar. */
