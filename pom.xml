@@ -94,6 +94,7 @@
         <zstd-jni.version>1.5.7-17</zstd-jni.version>
 
         <archunit.version>1.5.1</archunit.version>
+        <asm.version>9.10.1</asm.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.4.0</awaitility.version>
         <axe-core.version>4.11.1</axe-core.version>

@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.example.kv.CompiledType.method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.health.CheckOptions;
@@ -12,6 +13,7 @@ import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.ops.Extension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,20 +153,15 @@ class AllNewNamesTest {
 
     /** Covers the features that the node does not have. */
     @Test
-    void theLibraryRegistersNothingInTheNameOfTheHost() throws IOException {
-        Pattern extension = Pattern.compile("(class|record) [^{]*implements [^{]*\\bExtension\\b");
-        List<String> unmarked = new ArrayList<>();
-        for (Path file : LibrarySources.files()) {
-            String code = Files.readString(file);
-            if (code.contains("health.check(")
-                    || code.contains("health.gate(")
-                    || (extension.matcher(code).find() && !code.contains("new LibraryRegistrar("))) {
-                unmarked.add(LibrarySources.simpleName(file));
-            }
-        }
+    void theLibraryRegistersNothingInTheNameOfTheHost() {
+        Stream<String> unmarked = CompiledType.all()
+                .filter(type -> type.calls(method("HealthMonitorBuilder", "check|gate"))
+                        || (type.implementsInterface(Extension.class)
+                                && !type.calls(method("LibraryRegistrar", "<init>"))))
+                .map(CompiledType::name);
 
         assertThat(unmarked)
                 .as("only these pass on names of the host; others use libraryCheck(…) or a LibraryRegistrar")
-                .containsExactlyInAnyOrder("OpsSidecarBuilder", "Connectivity");
+                .containsExactlyInAnyOrder("OpsSidecarBuilder", "HealthMonitorBuilder", "Connectivity");
     }
 }

@@ -288,10 +288,10 @@ class ArchitectureTest {
     void theLogIsAwaitedOnlyWhereTheProcessMayEndNext() {
         assertThat(OURS.get("dev.outrigger.log.LogQueue").getMethodCallsToSelf())
                 .filteredOn(call -> call.getName().equals("flush"))
-                .extracting(call -> call.getOriginOwner().getSimpleName() + "."
-                        + call.getOrigin().getName())
-                .filteredOn(caller -> !caller.endsWith(".close"))
-                .containsOnly("LogQueue.flush", "SidecarAssembly.start", "VerdictNotifier.notifyListener");
+                .extracting(call -> call.getOrigin())
+                .filteredOn(caller -> !caller.getName().equals("close"))
+                .extracting(caller -> caller.getOwner().getSimpleName())
+                .containsExactlyInAnyOrder("LogQueue", "SidecarAssembly", "VerdictNotifier");
     }
 
     @Test

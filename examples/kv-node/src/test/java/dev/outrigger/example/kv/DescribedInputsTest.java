@@ -1,5 +1,6 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.example.kv.CompiledType.method;
 import static dev.outrigger.testing.Systems.fileUrl;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,13 +29,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Finds the names that the source files read from requests, and looks for them in the OpenAPI document of a sidecar with all routes. If a file
+ * Finds the names that the library reads from requests, and looks for them in the OpenAPI document of a sidecar with all routes. If a file
  * reads for several routes, one of them must have the name.
  */
 @Tag("documents")
@@ -62,36 +65,44 @@ class DescribedInputsTest {
             entry("ChangedFileRoutes", "\\w+ /api/v1/changed-files.*"),
             entry("ShardBackupRequest", "POST /api/v1/backup/shards"));
 
-    private static final Pattern READS_REQUESTS =
-            Pattern.compile("request\\s*\\.(query|header)|Query query|JsonBody\\.read|BackupRequestBody\\.object");
+    private static final Predicate<MethodInsnNode> HEADER = method("Request", "headers?");
 
-    private static final Map<String, Pattern> READS = Map.of(
-            "query",
-            Pattern.compile("(?:query(?:\\(\\))?\\s*\\.\\w+\\(|\\((?:request|query), )\"([\\w\\[\\]]+)\""),
-            "header", // OpenAPI describes Accept and its relatives by media types.
-            Pattern.compile("request\\s*\\.headers?\\(\"(?!Accept|Content-Type)([\\w-]+)\""),
-            "field",
-            Pattern.compile("\\.(?:string|optional[A-Z]\\w+|longValues?|objects?)\\(\"(\\w+)\"\\)"));
+    /** A method of the query, or one that gets the query or the request and then a name. */
+    private static final Predicate<MethodInsnNode> PARAMETER = method("Query", ".*")
+            .or(call -> call.desc.startsWith("(Ldev/outrigger/http/Query;Ljava/lang/String;"))
+            .or(call -> call.desc.startsWith("(Ldev/outrigger/http/Request;Ljava/lang/String;"));
+
+    private static final Predicate<MethodInsnNode> READS_REQUESTS =
+            HEADER.or(PARAMETER).or(method("JsonBody", "read")).or(method("BackupRequestBody", "object"));
+
+    private static final Map<String, Predicate<MethodInsnNode>> READS = Map.of(
+            "query", PARAMETER,
+            "header", HEADER,
+            "field", method("JsonObject", "string|optional[A-Z]\\w+|longValues?|objects?"));
+
+    /** OpenAPI describes these headers by media types. */
+    private static final String NO_PARAMETERS = "header (Accept.*|Content-Type)";
 
     @Test
     void theDocumentHasEachParameterAndFieldThatARouteReads(@TempDir Path directory) throws Exception {
         Map<String, Set<String>> read = new TreeMap<>();
-        for (Path file : LibrarySources.files()) {
-            String name = LibrarySources.simpleName(file);
-            String source = Files.readString(file);
-            if (READERS.containsKey(name) || READS_REQUESTS.matcher(source).find()) {
-                READS.forEach((kind, pattern) -> pattern.matcher(source)
-                        .results()
-                        .forEach(found -> read.computeIfAbsent(name, key -> new TreeSet<>())
-                                .add(kind + " " + found.group(1))));
-            }
-        }
+        CompiledType.all()
+                .filter(type -> READERS.containsKey(type.name()) || type.calls(READS_REQUESTS))
+                .forEach(type -> inputsOf(type)
+                        .forEach(input -> read.computeIfAbsent(type.name(), key -> new TreeSet<>())
+                                .add(input)));
         assertThat(read.keySet()).as("files that read requests").containsExactlyInAnyOrderElementsOf(READERS.keySet());
 
         Map<String, Object> document = YamlBlocks.read(document(directory));
         read.forEach((file, names) -> assertThat(described(document, READERS.get(file)))
                 .as("inputs of %s, which %s reads", READERS.get(file), file)
                 .containsAll(names));
+    }
+
+    private static Stream<String> inputsOf(CompiledType type) {
+        return READS.keySet().stream()
+                .flatMap(kind -> type.stringsPassedTo(READS.get(kind)).map(name -> kind + " " + name))
+                .filter(input -> !input.matches(NO_PARAMETERS));
     }
 
     private static Set<String> described(Map<String, Object> document, String operations) {

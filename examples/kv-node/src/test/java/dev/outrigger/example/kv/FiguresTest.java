@@ -54,6 +54,8 @@ class FiguresTest {
                 "0.2 minutes<!--ClientTimeouts.IDLE_NANOS-->",
                 "two minutes<!--ClientTimeouts.IDLE_NANOS-->",
                 "2 minutes<!--ClientTimeouts.MISSING-->",
+                "11 s<!--S3Settings.Builder.connectTimeout-->",
+                "10 s<!--S3Settings.Builder.missing-->",
                 "2 minutes<!--Missing.timeout-->"
             })
     void eachWrongOrUnreadableFigureIsReported(String text) {

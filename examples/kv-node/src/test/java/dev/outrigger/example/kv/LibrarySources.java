@@ -1,6 +1,7 @@
 package dev.outrigger.example.kv;
 
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /** The source files and the types of the three published modules, for tests that compare documents with them. */
 final class LibrarySources {
 
-    static final Path ROOT = Path.of("../..");
+    static final Path ROOT = ProjectFiles.file("");
 
     private static final Pattern EXPORT = Pattern.compile("exports ([\\w.]+);");
 
@@ -33,12 +34,9 @@ final class LibrarySources {
         return List.copyOf(files);
     }
 
-    static List<Path> files() {
-        return FILES;
-    }
-
-    static String simpleName(Path file) {
-        return file.getFileName().toString().replace(".java", "");
+    /** Returns the names of all top-level types. */
+    static Stream<String> classNames() {
+        return FILES.stream().map(LibrarySources::className).filter(name -> !name.endsWith("-info"));
     }
 
     static List<Class<?>> typesNamed(String simpleName) {
@@ -68,13 +66,16 @@ final class LibrarySources {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
             if (method.getReturnType() == NodeAddress.class) {
                 return new NodeAddress("n");
+            } else if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(Proxy.getInvocationHandler(self), args);
             }
             throw new UnsupportedOperationException(method.getName());
         }));
     }
 
     private static Stream<Path> named(String simpleName) {
-        return FILES.stream().filter(file -> simpleName(file).equals(simpleName));
+        Path name = Path.of(simpleName + ".java");
+        return FILES.stream().filter(file -> file.endsWith(name));
     }
 
     private static String className(Path file) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 final class PausedWriterTest {
 
-    private static final String CREATE = "dev.outrigger.backup.internal.operation.create.";
+    private static final String REPOSITORY = "dev.outrigger.backup.internal.repository.";
     private static final String ID = "paused";
     private static final String BACKUP = "{\"backup_id\":\"%s\",\"location\":\"%s\"}";
 
@@ -26,7 +26,7 @@ final class PausedWriterTest {
 
     /** Each of the two tables has eight shards. */
     @ParameterizedTest(name = "at call {2} of {0}.{1}")
-    @CsvSource({"ShardBackup, writeArchive, 12", "BackupAttempt, commit, 1"})
+    @CsvSource({"BackupRepository, createArchive, 12", "BackupCommit, commit, 1"})
     void aWriterThatContinuesTooLateTakesNoFileFromTheBackup(String type, String method, int calls) throws Exception {
         DirectoryLocation location = new DirectoryLocation(Files.createDirectory(directory.resolve("location")));
         Path volume = Files.createDirectory(directory.resolve("first"));
@@ -38,7 +38,7 @@ final class PausedWriterTest {
             NodeJobs.awaitAll(first);
             Debugger debugger = Debugger.attach(first);
             debugger.stopAllAt(
-                    CREATE + type,
+                    REPOSITORY + type,
                     method,
                     calls,
                     () -> first.postLater("/api/v1/backup?wait=0", BACKUP.formatted(ID, location.url())));

@@ -1,5 +1,7 @@
 package dev.outrigger.example.kv;
 
+import static dev.outrigger.example.kv.CompiledType.method;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,18 +10,18 @@ import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Compares the routes, metrics, loggers and threads in the manual with a node that has all features, and with the code of the library. */
 @Tag("documents")
@@ -31,21 +33,19 @@ class ReferenceTest {
 
     private static List<JsonObject> routes;
     private static String scrape;
-    private static String code;
 
     @BeforeAll
-    static void askANodeAndReadTheCode(@TempDir Path directory) throws IOException, UsageException {
+    static void askANode(@TempDir Path directory) throws IOException, UsageException {
         try (Node node = EquippedNode.create(directory, sidecar -> {})) {
             AdminClient client = new AdminClient(node.start().opsAddress().getPort());
             routes = client.json("/router/registry").objects("routes");
             scrape = client.get("/metrics").body();
         }
-        code = read(".java", "core/src/main", "netty-http/src/main", "backup/src/main");
     }
 
     @Test
-    void theRoutesWithAHeadingAreThoseOfTheLibrary() throws IOException {
-        String headings = String.join("\n", find("^#+ .*", read(".md", "docs/reference"), MatchResult::group));
+    void theRoutesWithAHeadingAreThoseOfTheLibrary() {
+        String headings = String.join("\n", find("^#+ .*", referencePages(), MatchResult::group));
 
         assertThat(find(ROUTE, headings, heading -> route(heading.group(1), heading.group(2))))
                 .as("headings such as `GET /ready` in docs/reference")
@@ -81,38 +81,49 @@ class ReferenceTest {
     void eachMetricInTheTablesIsServedOrNamedInTheCode() throws IOException {
         assertThat(find(METRIC_ROW, page("reference/metrics.md"), row -> row.group(1)))
                 .filteredOn(name -> !scrape.contains("# TYPE " + name + " "))
-                .filteredOn(name -> !code.contains(name.replaceFirst("outrigger", "\"") + "\""))
-                .isEmpty();
+                .map(name -> name.replaceFirst("outrigger", ""))
+                .isSubsetOf(partsOfMetricNames());
     }
 
     /** Finds metrics of features that the node does not have. The code builds each name from a prefix and one or two parts. */
     @Test
     void eachPartOfAMetricNameInTheCodeIsOnThePageOfMetrics() throws IOException {
-        Set<String> parts = find("[pP]refix(?:\\(\\))?\\s*\\+ \"(_\\w+)\"", code, part -> part.group(1));
+        Set<String> parts = partsOfMetricNames();
 
-        assertThat(parts).contains("_certificate_remaining_seconds");
+        assertThat(parts).contains("_certificate_remaining_seconds", "_scrape_errors_total");
         assertThat(page("reference/metrics.md")).contains(parts);
     }
 
     @Test
     void theTableOfLoggersHasThoseOfTheCode() throws IOException {
         assertThat(find("^\\| `(outrigger\\.\\w+)` \\|", page("reference/logs.md"), row -> row.group(1)))
-                .containsExactlyInAnyOrderElementsOf(find("Log\\.of\\(\"([\\w.]+)\"", code, log -> log.group(1)));
+                .containsExactlyInAnyOrderElementsOf(stringsPassedTo(method("Log", "of")));
     }
 
     @Test
     void theTablesOfThreadsHaveThoseOfTheCode() throws IOException {
-        Set<String> threads = find(
-                "(?:Thread(?:\\.\\w+)?|super)\\([^;\"]*\"(outrigger-[a-z0-9-]+)\"",
-                code,
-                name -> name.group(1).replaceAll("-$", "-N"));
-        threads.addAll(find(
-                "(?:DaemonThreadPool\\.\\w+|new ShardThreads|new WorkerPool)\\(\\s*\"([a-z0-9-]+)\"",
-                code,
-                pool -> "outrigger-" + pool.group(1) + "-N"));
+        Set<String> threads = stringsPassedTo(call -> call.owner.endsWith("Thread"));
+        threads.removeIf(name -> !name.startsWith("outrigger-"));
+        stringsPassedTo(method("DaemonThreadPool", ".*")
+                        .or(method("ShardThreads", "<init>"))
+                        .or(method("WorkerPool", "<init>")))
+                .forEach(pool -> threads.add("outrigger-" + pool + "-N"));
 
         assertThat(find("^\\| `(outrigger-[\\w-]+)` \\|", page("design/architecture.md"), row -> row.group(1)))
                 .containsExactlyInAnyOrderElementsOf(threads);
+    }
+
+    /** Returns the strings such as {@code _ready} in the types that create metrics. */
+    private static Set<String> partsOfMetricNames() {
+        return CompiledType.all()
+                .filter(type -> type.calls(call -> call.desc.endsWith("/MetricFamily;") || call.name.equals("family")))
+                .flatMap(CompiledType::strings)
+                .filter(text -> text.matches("_[a-z]\\w+"))
+                .collect(toCollection(TreeSet::new));
+    }
+
+    private static Set<String> stringsPassedTo(Predicate<MethodInsnNode> calls) {
+        return CompiledType.all().flatMap(type -> type.stringsPassedTo(calls)).collect(toCollection(TreeSet::new));
     }
 
     /** A heading may leave out the prefix of the admin API, and give parameters other names. */
@@ -132,16 +143,10 @@ class ReferenceTest {
         return Files.readString(ROOT.resolve("docs").resolve(name));
     }
 
-    private static String read(String extension, String... directories) throws IOException {
-        List<String> texts = new ArrayList<>();
-        for (String directory : directories) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
-                for (Path file : files.filter(path -> path.toString().endsWith(extension))
-                        .toList()) {
-                    texts.add(Files.readString(file));
-                }
-            }
-        }
-        return String.join("\n", texts);
+    private static String referencePages() {
+        return ManualTest.pages()
+                .filter(page -> page.startsWith(ROOT.resolve("docs/reference")))
+                .map(ManualTest::read)
+                .collect(joining("\n"));
     }
 }

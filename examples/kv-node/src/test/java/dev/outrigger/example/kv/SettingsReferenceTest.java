@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,11 +36,8 @@ class SettingsReferenceTest {
             Pattern.compile("(?:1/)?" + LibraryValues.FIGURE + "<!--[A-Z]\\w*\\.[\\w.*]+-->");
     private static final Pattern RANGE = Pattern.compile("(\\d+) to (\\d[\\d,]*\\d|\\d)");
 
-    /** A setter with one of these defaults needs no row. */
-    private static final Set<Object> OBVIOUS = Set.of("none", "off", "system");
-
     static Collection<String> types() {
-        return LibraryValues.fresh().keySet();
+        return BuilderDefaults.fresh().keySet();
     }
 
     @Test
@@ -49,7 +45,7 @@ class SettingsReferenceTest {
         List<String> builders = LibrarySources.exportedTypes().stream()
                 .flatMap(type -> Stream.concat(Stream.of(type), Arrays.stream(type.getClasses())))
                 .filter(type -> type.getSimpleName().matches(".*(Builder|Options)"))
-                .map(LibraryValues::nameOf)
+                .map(BuilderDefaults::nameOf)
                 .toList();
         assertThat(builders).isNotEmpty().isSubsetOf(types());
         assertThat(defaults()).map(SettingsReferenceTest::typeOf).isSubsetOf(types());
@@ -58,15 +54,16 @@ class SettingsReferenceTest {
     @ParameterizedTest
     @MethodSource("types")
     void eachSetterWithADefaultHasARowAndEachRowASetter(String type) throws Exception {
-        Object instance = LibraryValues.fresh().get(type);
-        List<String> setters =
-                LibraryValues.setters(instance.getClass()).map(Method::getName).toList();
+        Object instance = BuilderDefaults.fresh().get(type);
+        List<String> setters = BuilderDefaults.setters(instance.getClass())
+                .map(Method::getName)
+                .toList();
         List<String> printed =
                 rowsOf(type).stream().map(SettingsReferenceTest::setterOf).toList();
 
         assertThat(printed).doesNotHaveDuplicates().isSubsetOf(setters);
         for (String setter : setters) {
-            if (!OBVIOUS.contains(LibraryValues.defaultOf(instance, setter))) {
+            if (!BuilderDefaults.OBVIOUS.contains(defaultOf(type, setter))) {
                 assertThat(printed)
                         .as("the defaults of %s in settings.md", type)
                         .contains(setter);
@@ -77,7 +74,6 @@ class SettingsReferenceTest {
     @ParameterizedTest
     @MethodSource("types")
     void eachPrintedDefaultIsThatOfANewInstance(String type) throws Exception {
-        Object instance = LibraryValues.fresh().get(type);
         for (List<String> row : rowsOf(type)) {
             String setter = setterOf(row);
             Object printed = LibraryValues.parsed(
@@ -89,14 +85,14 @@ class SettingsReferenceTest {
             }
             assertThat(printed)
                     .as("the default of %s.%s in settings.md", type, setter)
-                    .isEqualTo(LibraryValues.defaultOf(instance, setter));
+                    .isEqualTo(defaultOf(type, setter));
         }
     }
 
     @ParameterizedTest
     @MethodSource("types")
     void eachPrintedRangeIsWhatTheSetterAccepts(String type) throws Exception {
-        Object instance = LibraryValues.fresh().get(type);
+        Object instance = BuilderDefaults.fresh().get(type);
         for (List<String> row : rowsOf(type)) {
             Matcher range = RANGE.matcher(row.get(2));
             if (range.find()) {
@@ -148,6 +144,10 @@ class SettingsReferenceTest {
                 .map(row -> row.get(1).split("<!--|-->", -1))
                 .collect(Collectors.toMap(cell -> cell[1], cell -> cell[0]));
         assertThat(printed).isNotEmpty().isEqualTo(tested);
+    }
+
+    private static Object defaultOf(String type, String setter) throws ReflectiveOperationException {
+        return BuilderDefaults.of(BuilderDefaults.fresh().get(type), setter);
     }
 
     private static Setting named(String name, Function<Map<String, String>, Settings> source) {
