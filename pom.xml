@@ -533,7 +533,7 @@
                         <quiet>true</quiet>
                         <!-- Otherwise it links to pages of our other modules below the URL of the project, where there are none. -->
                         <detectOfflineLinks>false</detectOfflineLinks>
-                        <!-- What no host can import. examples/packaging/release.sh compares the rest with the descriptors of the modules. -->
+                        <!-- What no host can import. examples/testing/packaging/release.sh compares the rest with the descriptors of the modules. -->
                         <excludePackageNames>*.internal,*.internal.*,*.accesslog,*.backup.store,*.backup.store.*,*.concurrent,*.library,*.log,*.naming,*.openapi,*.ops.*,*.text,*.version</excludePackageNames>
                         <archive>
                             <manifest>

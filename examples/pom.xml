@@ -31,7 +31,7 @@
         <profile>
             <id>conformance</id>
             <modules>
-                <module>openapi-check</module>
+                <module>testing/openapi-check</module>
             </modules>
         </profile>
         <!-- In a profile for the same reason: the models of Kubernetes and Envoy. -->
@@ -45,7 +45,7 @@
         <profile>
             <id>browser</id>
             <modules>
-                <module>browser</module>
+                <module>testing/browser</module>
             </modules>
             <build>
                 <plugins>

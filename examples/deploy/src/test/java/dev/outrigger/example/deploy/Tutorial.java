@@ -22,7 +22,7 @@ record Tutorial(Path directory, PageCommands shell) implements AutoCloseable {
     static Tutorial begin(String page, Path directory) throws IOException {
         String repository = requireNonNull(
                 System.getProperty("tutorial.repository"),
-                "tutorial.repository: not set (expected: a test that examples/packaging/tutorials.sh starts)");
+                "tutorial.repository: not set (expected: a test that examples/testing/packaging/tutorials.sh starts)");
         for (Map.Entry<String, String> file : files(page).entrySet()) {
             Path path = directory.resolve(file.getKey());
             Files.createDirectories(path.getParent());

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the OpenAPI document and the list of routes with the answers of a node that has all routes enabled. examples/openapi-check does
+ * Compares the OpenAPI document and the list of routes with the answers of a node that has all routes enabled. examples/testing/openapi-check does
  * the same with public validators.
  */
 final class OpenApiTest {

@@ -2,9 +2,9 @@
 # Runs the quick start, a backup with its restore, the tool, the agent and some unit tests on a JDK for Windows, under Wine.
 # Needs wine, micromamba, curl, unzip and redis-cli, and the ports of the quick start.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
-source examples/packaging/outside.sh
+source examples/testing/packaging/outside.sh
 
 # Without the overrides, Wine would download Mono and Gecko, and use its own C++ runtime, with which RocksDB hangs in a snapshot.
 export WINEPREFIX=$work/wine WINEDLLOVERRIDES='mscoree=;mshtml=;msvcp140,vcruntime140,vcruntime140_1=n,b' WINEDEBUG=-all LC_ALL=C.UTF-8

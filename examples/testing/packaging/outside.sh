@@ -45,7 +45,7 @@ write_project() {
         Object source = dev.outrigger.metrics.SimpleclientSource.of(io.prometheus.client.CollectorRegistry.defaultRegistry);
     }' >"$sources/com/example/node/Registry.java"
     echo 'module com.example.node { requires dev.outrigger.netty; requires dev.outrigger.backup; }' >"$sources/module-info.java"
-    sed '/the dependencies of the manual/r /dev/stdin' examples/packaging/pom.xml >"$project/pom.xml"
+    sed '/the dependencies of the manual/r /dev/stdin' examples/testing/packaging/pom.xml >"$project/pom.xml"
 }
 
 # await TEXT COMMAND...: waits until the output of a command contains a text.

@@ -3,9 +3,9 @@
 # Maven Central demands. Then a node outside this project resolves the library from there through the BOM and makes a backup, which the published
 # tool verifies. Needs gpg, unzip and xmllint.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
-source examples/packaging/outside.sh
+source examples/testing/packaging/outside.sh
 
 snapshot=$version
 version=${version%-SNAPSHOT}

@@ -2,9 +2,9 @@
 # Builds log-store as a user would: outside this project, from the dependency in the README. Then runs it as one jar and as a module, each time with
 # probes, a scrape, a backup and a restore. docs/reference/packaging.md describes these setups. Where Gradle is installed, it builds the node too.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
-source examples/packaging/outside.sh
+source examples/testing/packaging/outside.sh
 
 link_repository
 maven -DskipTests -Djapicmp.skip '-P!strict' -pl netty-http,backup -am install

@@ -2,9 +2,9 @@
 # Follows the tutorials in docs/tutorials as they are printed. Their first step installs the library, here into a temporary repository.
 # An argument selects other tests of examples/deploy that build a tutorial's program.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
-source examples/packaging/outside.sh
+source examples/testing/packaging/outside.sh
 
 link_repository
 maven -DskipTests -Djapicmp.skip '-P!strict' -pl netty-http,backup/tool -am install

@@ -8,6 +8,7 @@
         <groupId>dev.outrigger</groupId>
         <artifactId>outrigger-examples</artifactId>
         <version>${revision}</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
 
     <artifactId>outrigger-example-openapi-check</artifactId>

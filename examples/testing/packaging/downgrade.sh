@@ -3,9 +3,9 @@
 # written with skipped files, and from which it has removed single pieces. Then both versions continue that series and delete from it.
 # Each must also keep and restore a series that is longer than it allows itself. Needs the whole history.
 set -euo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../../.."
 
-source examples/packaging/outside.sh
+source examples/testing/packaging/outside.sh
 
 home=$work/home
 location=file://$home/backups
@@ -182,7 +182,7 @@ downgrade_to() {
 
 link_repository
 git ls-files -z --cached --others --exclude-standard | tar --create --null --ignore-failed-read --files-from - | build today "$version"
-cp examples/packaging/SeriesNode.java "$work/today"
+cp examples/testing/packaging/SeriesNode.java "$work/today"
 write_long_series
-downgrade_to 0.4.0 959f1246 < <(sed '/\.immutable(/d' examples/packaging/SeriesNode.java)
-downgrade_to 0.5.0 2eafda76 <examples/packaging/SeriesNode.java
+downgrade_to 0.4.0 959f1246 < <(sed '/\.immutable(/d' examples/testing/packaging/SeriesNode.java)
+downgrade_to 0.5.0 2eafda76 <examples/testing/packaging/SeriesNode.java
