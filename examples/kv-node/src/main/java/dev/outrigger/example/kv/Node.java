@@ -55,8 +55,8 @@ public final class Node implements AutoCloseable {
         this(options, backupSettings, builder -> {});
     }
 
-    /** @param sidecarSettings changes settings of the sidecar for which there is no option */
-    Node(Options options, Consumer<BackupsBuilder> backupSettings, Consumer<OpsSidecarBuilder> sidecarSettings) {
+    /** Creates a node with further settings of backups and of the sidecar, for which there are no options. */
+    public Node(Options options, Consumer<BackupsBuilder> backupSettings, Consumer<OpsSidecarBuilder> sidecarSettings) {
         this.options = requireNonNull(options, "options");
         this.backupSettings = requireNonNull(backupSettings, "backupSettings");
         this.sidecarSettings = requireNonNull(sidecarSettings, "sidecarSettings");

@@ -71,7 +71,8 @@ record AdminClient(int port) {
                         job -> !List.of("pending", "running").contains(job.string("state")));
     }
 
-    private static JsonObject successful(HttpResponse<String> answer) {
+    /** Parses an answer that must report success. */
+    static JsonObject successful(HttpResponse<String> answer) {
         assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 202);
         return JsonReader.object(answer.body().getBytes(UTF_8), MAX_BYTES);
     }

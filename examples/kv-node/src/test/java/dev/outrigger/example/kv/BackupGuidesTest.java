@@ -417,7 +417,7 @@ class BackupGuidesTest {
 
     private void backUp(AdminClient client, String id, String moreFields) {
         HttpResponse<String> answer = client.send("POST", "/api/v1/backup", request(id, moreFields));
-        assertThat(NodeJobs.json(answer).optionalString("status"))
+        assertThat(AdminClient.successful(answer).optionalString("status"))
                 .as(answer.body())
                 .hasValue("completed");
     }

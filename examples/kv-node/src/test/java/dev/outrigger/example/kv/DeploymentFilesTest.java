@@ -3,6 +3,7 @@ package dev.outrigger.example.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.testing.Programs;
+import dev.outrigger.testing.ProjectFiles;
 import dev.outrigger.testing.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Programs accept the files of {@code examples/deploy} that are written for them. */
 class DeploymentFilesTest {
 
-    private static final Path FILES = Path.of("../deploy").toAbsolutePath().normalize();
+    private static final Path FILES = ProjectFiles.file("examples/deploy");
 
     @ParameterizedTest
     @CsvSource({"haproxy -c -f, haproxy.cfg", "nginx -t -c, nginx.conf", "systemd-analyze verify, kv-node.service"})

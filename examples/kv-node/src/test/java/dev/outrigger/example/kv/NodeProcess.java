@@ -203,12 +203,12 @@ final class NodeProcess implements AutoCloseable {
 
     /** Sends a POST request to the sidecar, without waiting for the answer. */
     CompletableFuture<HttpResponse<String>> postLater(String path, String json) {
-        return sendLater("POST", path, HttpRequest.BodyPublishers.ofString(json));
+        return sendLater("POST", uri(path), HttpRequest.BodyPublishers.ofString(json));
     }
 
     /** Sends a DELETE request to the sidecar, without waiting for the answer. */
     CompletableFuture<HttpResponse<String>> deleteLater(String path) {
-        return sendLater("DELETE", path, HttpRequest.BodyPublishers.noBody());
+        return sendLater("DELETE", uri(path), HttpRequest.BodyPublishers.noBody());
     }
 
     /** Sends a DELETE request to the sidecar. */
@@ -221,9 +221,15 @@ final class NodeProcess implements AutoCloseable {
         return postLater(path, json).join();
     }
 
-    private CompletableFuture<HttpResponse<String>> sendLater(
-            String method, String path, HttpRequest.BodyPublisher body) {
-        HttpRequest request = HttpRequest.newBuilder(uri(path))
+    /** Sends a POST request to a port of loopback. */
+    static HttpResponse<String> post(int port, String path, String json) {
+        return sendLater("POST", http(port, path), HttpRequest.BodyPublishers.ofString(json))
+                .join();
+    }
+
+    private static CompletableFuture<HttpResponse<String>> sendLater(
+            String method, URI uri, HttpRequest.BodyPublisher body) {
+        HttpRequest request = HttpRequest.newBuilder(uri)
                 .timeout(Timeouts.WAIT)
                 .header("Content-Type", "application/json")
                 .method(method, body)

@@ -12,6 +12,7 @@ import dev.outrigger.secrets.SecretEntry;
 import dev.outrigger.secrets.SecretKey;
 import dev.outrigger.secrets.SecretStoreException;
 import dev.outrigger.secrets.SecretValue;
+import dev.outrigger.testing.RespConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,16 +183,11 @@ final class ReleasedDataTest {
     }
 
     /** Checks that exactly the first keys exist, with their values. */
-    private void assertKeys(int count) {
-        List<byte[][]> reads = IntStream.rangeClosed(1, 600)
-                .mapToObj(i -> new byte[][] {"GET".getBytes(UTF_8), ("key:" + i).getBytes(UTF_8)})
-                .toList();
-        try (RespPipe client = new RespPipe(resp.getPort())) {
-            assertThat(client.ask(reads))
-                    .map(value -> value.map(bytes -> new String(bytes, UTF_8)).orElse("none"))
-                    .isEqualTo(IntStream.rangeClosed(1, 600)
-                            .mapToObj(i -> i <= count ? "value-" + i : "none")
-                            .toList());
+    private void assertKeys(int count) throws IOException {
+        try (RespConnection client = new RespConnection(resp.getPort())) {
+            for (int i = 1; i <= 600; i++) {
+                assertThat(client.ask("GET key:" + i)).isEqualTo(i <= count ? "value-" + i : RespConnection.NIL);
+            }
         }
     }
 

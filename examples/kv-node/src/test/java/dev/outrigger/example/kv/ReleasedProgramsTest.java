@@ -24,6 +24,7 @@ import dev.outrigger.schema.Schema;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
+import dev.outrigger.testing.Http;
 import dev.outrigger.testing.S3Proxy;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -62,9 +63,9 @@ final class ReleasedProgramsTest {
             int port = sidecar.address().getPort();
             recovery.open();
 
-            await().until(() -> NodeProcess.get(port, "/ready").statusCode() == 200);
-            assertThat(NodeProcess.get(port, "/api/v1/status").statusCode()).isEqualTo(401);
-            assertThat(NodeProcess.get(port, "/api/v1/status", "Authorization", "Bearer other")
+            await().until(() -> Http.get(port, "/ready").statusCode() == 200);
+            assertThat(Http.get(port, "/api/v1/status").statusCode()).isEqualTo(401);
+            assertThat(Http.get(port, "/api/v1/status", "Authorization", "Bearer other")
                             .statusCode())
                     .isEqualTo(200);
             assertThat(new AdminClient(port).get("/metrics").body()).contains("\noutrigger_ready 1\n");

@@ -74,14 +74,12 @@ final class UnusableLocationTest {
     private void assertNamed(String reason, String... environment) {
         long begin = System.nanoTime();
         try (NodeProcess node = NodeProcess.startWith(directory, environment)) {
-            AdminClient admin = new AdminClient(node.opsPort());
-            await().untilAsserted(() -> assertThat(admin.get("/api/v1/status").body())
+            await().untilAsserted(() -> assertThat(node.get("/api/v1/status").body())
                     .contains("Not well: backup-locations", "No backup can be written at ", reason));
             StressRun.print("'" + reason + "' is in the status "
                     + Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms after the start of the process");
-            await().until(() -> admin.get("/ready").statusCode() == 200);
-            assertThat(admin.json("/api/v1/jobs").objects("jobs"))
-                    .noneMatch(job -> job.string("type").equals("backup"));
+            await().until(() -> node.get("/ready").statusCode() == 200);
+            assertThat(NodeJobs.list(node)).noneMatch(job -> job.type().equals("backup"));
         }
     }
 }

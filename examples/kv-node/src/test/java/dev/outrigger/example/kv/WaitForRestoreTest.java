@@ -27,20 +27,20 @@ class WaitForRestoreTest {
         String request = "{\"backup_id\":\"b1\",\"location\":\"" + root() + "\"";
         try (Node node = node("lost", settings)) {
             RunningNode running = node.start();
-            AdminClient admin = new AdminClient(running.opsAddress().getPort());
-            await().until(() -> admin.get("/ready").statusCode() == 200);
+            int port = running.opsAddress().getPort();
+            await().until(() -> NodeProcess.get(port, "/ready").statusCode() == 200);
             ask(running, "SET foo bar");
-            admin.complete("POST", "/api/v1/backup?wait=0", request + "}");
+            complete(port, "/api/v1/backup", request + "}");
         }
         try (Node node = node("new", settings)) {
             RunningNode running = node.start();
-            AdminClient admin = new AdminClient(running.opsAddress().getPort());
-            await().until(() -> admin.get("/api/v1/status").body().contains("DELETE /api/v1/replacement"));
-            assertThat(admin.get("/ready").body()).contains("gate:" + WAIT);
+            int port = running.opsAddress().getPort();
+            await().until(() -> NodeProcess.get(port, "/api/v1/status").body().contains("DELETE /api/v1/replacement"));
+            assertThat(NodeProcess.get(port, "/ready").body()).contains("gate:" + WAIT);
 
-            admin.complete("POST", "/api/v1/restore", request + ",\"restore_mode\":\"overwrite\"}");
+            complete(port, "/api/v1/restore", request + ",\"restore_mode\":\"overwrite\"}");
 
-            await().until(() -> admin.get("/ready").statusCode() == 200);
+            await().until(() -> NodeProcess.get(port, "/ready").statusCode() == 200);
             assertThat(ask(running, "EXISTS foo")).contains("1");
         }
     }
@@ -69,6 +69,14 @@ class WaitForRestoreTest {
         }
     }
 
+    private static void complete(int port, String path, String request) {
+        String job = "/api/v1/jobs/"
+                + NodeJobs.json(NodeProcess.post(port, path, request)).string("job_id");
+        await().untilAsserted(() -> assertThat(
+                        NodeJobs.json(NodeProcess.get(port, job)).string("state"))
+                .isEqualTo("completed"));
+    }
+
     private String root() throws Exception {
         return Files.createDirectories(directory.resolve("backups")).toUri().toString();
     }
@@ -78,7 +86,6 @@ class WaitForRestoreTest {
                 Settings.of(settings, List.of(BackupWriter.SETTING)),
                 "--port=0",
                 "--ops-port=0",
-                "--token=" + AdminClient.TOKEN,
                 "--data=" + directory.resolve(data)));
     }
 

@@ -40,11 +40,12 @@ class MovedRoutePageTest {
 
         try (Node node = new Node(options, backups -> {}, sidecar -> sidecar.route(route));
                 Browser browser = Browser.start()) {
-            AdminClient client = new AdminClient(node.start().opsAddress().getPort());
-            await().until(() ->
-                    client.get("/api/v1/outrigger/replacement").body().contains("\"older\""));
+            int port = node.start().opsAddress().getPort();
+            await().until(() -> NodeProcess.get(port, "/api/v1/outrigger/replacement")
+                    .body()
+                    .contains("\"older\""));
             browser.use(Screen.DESKTOP);
-            browser.open(client.port());
+            browser.open(port);
             browser.await(() -> browser.text("#replacement").contains("older"));
             browser.click("Dismiss this notice…");
             browser.type("#confirmed-name", "dismiss");
