@@ -20,6 +20,7 @@
         <module>testing/support</module>
         <module>minimal</module>
         <module>kv-node</module>
+        <module>testing/guards</module>
         <module>raft-kv</module>
         <module>log-store</module>
         <module>benchmarks</module>

@@ -57,19 +57,6 @@
             <artifactId>logback-classic</artifactId>
         </dependency>
 
-        <!-- Finds the strings in the library's bytecode, which ArchUnit does not show. -->
-        <dependency>
-            <groupId>org.ow2.asm</groupId>
-            <artifactId>asm-analysis</artifactId>
-            <version>${asm.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <!-- The architecture test reads every module. -->
-        <dependency>
-            <groupId>com.tngtech.archunit</groupId>
-            <artifactId>archunit</artifactId>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-test-support</artifactId>

@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 export LC_ALL=C.UTF-8
 
-release=examples/kv-node/src/test/resources/releases/$(git rev-parse --short=8 HEAD)
+release=examples/testing/guards/src/test/resources/releases/$(git rev-parse --short=8 HEAD)
 if [[ -e $release || -n $(git status --porcelain) ]]; then
     echo "$release exists, or the checkout has changes (expected: a clean checkout of a new release)" >&2
     exit 2

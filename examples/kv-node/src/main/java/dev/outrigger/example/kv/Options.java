@@ -114,7 +114,7 @@ public record Options(
     }
 
     /** Parses a command line, and adds settings that replace its options. */
-    static Options parse(Settings settings, String... arguments) throws UsageException {
+    public static Options parse(Settings settings, String... arguments) throws UsageException {
         CommandLine line = CommandLine.parse(arguments);
         Options options = new Options(
                 ListenAddresses.parse(line),

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class Releases {
 
     /** Has one directory for each release, named after its commit. */
-    public static final Path DIRECTORY = ProjectFiles.file("examples/kv-node/src/test/resources/releases");
+    public static final Path DIRECTORY = ProjectFiles.file("examples/testing/guards/src/test/resources/releases");
 
     /** The releases that lack the lists and samples that 0.4.0 has added. */
     public static final Set<String> BEFORE_0_4 = Set.of("136167b", "07925c29", "114be704");
