@@ -16,6 +16,11 @@
     <name>Outrigger Guards</name>
     <description>Tests of the whole library: its layers, its manual, and what its releases have stored and served</description>
 
+    <properties>
+        <!-- The tests compute more than they wait, and share the classes that they have read. A second JVM would read them again. -->
+        <forkCount>1</forkCount>
+    </properties>
+
     <!-- The quick start downloads these too, so they must stay small. -->
     <dependencies>
         <!-- Brings all modules of the library, and is the host for tests that need a real one. -->

@@ -1,6 +1,7 @@
 package dev.outrigger.example.guards;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -10,8 +11,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaParameterizedType;
 import com.tngtech.archunit.core.domain.JavaType;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,9 +25,7 @@ class BackupArchitectureTest {
 
     private static final String ROOT = "dev.outrigger.backup.";
 
-    private static final JavaClasses BACKUP = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("dev.outrigger.backup");
+    private static final JavaClasses BACKUP = MainClasses.ALL.that(resideInAPackage("dev.outrigger.backup.."));
 
     private static final JavaClass STORE = type("store.ObjectStore");
 
@@ -173,7 +170,7 @@ class BackupArchitectureTest {
     private static Stream<JavaClass> users(JavaClass type) {
         return type.getDirectDependenciesToSelf().stream()
                 .map(Dependency::getOriginClass)
-                .filter(user -> !file(user).equals(file(type)));
+                .filter(user -> BACKUP.contain(user.getName()) && !file(user).equals(file(type)));
     }
 
     private static Predicate<JavaClass> outside(String... packages) {

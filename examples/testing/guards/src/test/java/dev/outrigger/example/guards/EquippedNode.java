@@ -11,6 +11,7 @@ import dev.outrigger.example.kv.Node;
 import dev.outrigger.example.kv.Options;
 import dev.outrigger.example.kv.UsageException;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.secrets.FastKeystore;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class EquippedNode {
                 "--data=" + directory.resolve("data"),
                 "--backup-identity-file=" + directory.resolve("identity"),
                 "--token-file=" + Files.writeString(directory.resolve("token"), AdminClient.TOKEN),
-                "--keystore-password-file=" + Files.writeString(directory.resolve("password"), "password"));
+                "--keystore-password-file=" + FastKeystore.createIn(directory.resolve("data")));
         return new Node(
                 options,
                 backups -> backups.writer("cluster")

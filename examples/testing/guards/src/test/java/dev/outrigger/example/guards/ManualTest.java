@@ -28,11 +28,11 @@ class ManualTest {
 
     private static final Path ROOT = ProjectFiles.file("");
     private static final Path MANUAL = ROOT.resolve("docs");
-    private static final List<Path> FILES = files();
+    private static final List<Path> FILES = findFiles();
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^):]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern MENTION = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final Pattern MENTION = Pattern.compile("docs/(?<![\\w/]docs/)[\\w/-]+\\.md(#[\\w-]+)?");
 
     @Test
     void eachLinkLeadsToAFileAndItsHeading() {
@@ -157,6 +157,10 @@ class ManualTest {
 
     /** Lists the files of the project, without those that builds and editors write. */
     static List<Path> files() {
+        return FILES;
+    }
+
+    private static List<Path> findFiles() {
         List<Path> files = new ArrayList<>();
         try {
             Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {

@@ -9,6 +9,7 @@ import dev.outrigger.example.kv.Node;
 import dev.outrigger.example.kv.Options;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
+import dev.outrigger.secrets.FastKeystore;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -88,7 +89,7 @@ final class OpenApiTest {
     @BeforeEach
     void start() throws Exception {
         Path tokens = Files.writeString(directory.resolve("tokens"), "operator write write-me\n");
-        Path password = Files.writeString(directory.resolve("password"), "password");
+        Path password = FastKeystore.createIn(directory.resolve("data"));
         node = new Node(Options.parse(
                 "--port=0",
                 "--ops-port=0",

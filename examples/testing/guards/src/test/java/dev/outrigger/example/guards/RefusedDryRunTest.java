@@ -9,7 +9,7 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
-import java.nio.file.Files;
+import dev.outrigger.secrets.FastKeystore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class RefusedDryRunTest {
                 "--ops-port=0",
                 "--drain-seconds=0",
                 "--data=" + directory.resolve("data"),
-                "--keystore-password-file=" + Files.writeString(directory.resolve("password"), "password"),
+                "--keystore-password-file=" + FastKeystore.createIn(directory.resolve("data")),
                 "--token=" + AdminClient.TOKEN))) {
             AdminClient admin = new AdminClient(node.start().opsAddress().getPort());
             List<String> routes = writingRoutes(admin);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.example.kv.Node;
 import dev.outrigger.example.kv.Options;
+import dev.outrigger.secrets.FastKeystore;
 import dev.outrigger.testing.ProjectFiles;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class ReleasedApiTest {
                 "--ops-port=0",
                 "--drain-seconds=0",
                 "--data=" + directory.resolve("data"),
-                "--keystore-password-file=" + Files.writeString(directory.resolve("password"), "password"),
+                "--keystore-password-file=" + FastKeystore.createIn(directory.resolve("data")),
                 "--token=" + AdminClient.TOKEN))) {
             String current = new AdminClient(node.start().opsAddress().getPort())
                     .get("/openapi.yaml")

@@ -12,6 +12,7 @@ import dev.outrigger.example.kv.RunningNode;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.Tls;
+import dev.outrigger.secrets.FastKeystore;
 import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.ProjectFiles;
 import dev.outrigger.testing.Running;
@@ -98,7 +99,7 @@ final class ReleasedMetricsTest {
                 "--backup-minutes=1d",
                 "--backup-incremental=2",
                 "--token-file=" + Files.writeString(directory.resolve("token"), AdminClient.TOKEN),
-                "--keystore-password-file=" + Files.writeString(directory.resolve("password"), PASSWORD)))) {
+                "--keystore-password-file=" + FastKeystore.createIn(directory.resolve("data"))))) {
             RunningNode addresses = node.start();
             AdminClient admin = new AdminClient(addresses.opsAddress().getPort());
             await("readiness").until(() -> admin.get("/ready").statusCode() == 200);
