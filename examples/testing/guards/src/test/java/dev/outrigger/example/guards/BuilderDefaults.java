@@ -34,6 +34,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -117,7 +118,7 @@ final class BuilderDefaults {
         }
         List<Method> overloads = setters(builder.getClass())
                 .filter(setter -> setter.getName().equals(name))
-                .sorted(Comparator.comparing(Method::getParameterCount).thenComparing(Method::toString))
+                .sorted(Comparator.comparingInt(Method::getParameterCount).thenComparing(Method::toString))
                 .toList();
         for (Method setter : overloads) {
             for (List<Object> arguments : argumentsFor(setter)) {
@@ -267,7 +268,7 @@ final class BuilderDefaults {
             return number.longValue();
         } else if (value instanceof InetSocketAddress address) {
             return address.getAddress().getHostAddress() + ":" + address.getPort();
-        } else if (value.equals(InstantSource.system())) {
+        } else if (value.equals(InstantSource.system()) || value.equals(Clock.systemUTC())) {
             return "system";
         }
         return value instanceof Duration || isFunction(value) ? value : value.toString();

@@ -80,8 +80,8 @@ class DescribedInputsTest {
             "header", HEADER,
             "field", method("JsonObject", "string|optional[A-Z]\\w+|longValues?|objects?"));
 
-    /** OpenAPI describes these headers by media types. */
-    private static final String NO_PARAMETERS = "header (Accept.*|Content-Type)";
+    /** OpenAPI describes these headers by media types and security schemes. */
+    private static final String NO_PARAMETERS = "header (Accept.*|Content-Type|Authorization)";
 
     @Test
     void theDocumentHasEachParameterAndFieldThatARouteReads(@TempDir Path directory) throws Exception {

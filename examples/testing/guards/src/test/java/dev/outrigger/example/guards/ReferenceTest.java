@@ -118,7 +118,8 @@ class ReferenceTest {
     /** Returns the strings such as {@code _ready} in the types that create metrics. */
     private static Set<String> partsOfMetricNames() {
         return CompiledType.all()
-                .filter(type -> type.calls(call -> call.desc.endsWith("/MetricFamily;") || call.name.equals("family")))
+                .filter(type ->
+                        type.calls(method("ScrapeErrors", "family").or(call -> call.desc.endsWith("/MetricFamily;"))))
                 .flatMap(CompiledType::strings)
                 .filter(text -> text.matches("_[a-z]\\w+"))
                 .collect(toCollection(TreeSet::new));
