@@ -1,6 +1,5 @@
 package dev.outrigger.example.guards;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.PlanStore;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.objectweb.asm.ClassReader;
 
 /**
  * A public record keeps the components of the release, because a host's record pattern names them all. japicmp does not
@@ -82,14 +82,15 @@ final class ReleasedRecordsTest {
             try (JarFile file = new JarFile(jar.toFile())) {
                 for (JarEntry entry : Collections.list(file.entries())) {
                     // Other classes are not loaded, since they may extend an internal type that is gone.
-                    if (new String(file.getInputStream(entry).readAllBytes(), ISO_8859_1)
-                            .contains("java/lang/Record")) {
+                    ClassReader type = new ClassReader(file.getInputStream(entry));
+                    if (Modifier.isPublic(type.getAccess())
+                            && type.getSuperName().equals("java/lang/Record")) {
                         records.add(
                                 loadClass(entry.getName().replace(".class", "").replace('/', '.')));
                     }
                 }
             }
-            records.removeIf(type -> !type.isRecord() || !isPublic(type));
+            records.removeIf(type -> !isPublic(type));
             return records;
         }
 
