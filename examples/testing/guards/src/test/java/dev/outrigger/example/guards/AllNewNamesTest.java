@@ -136,8 +136,8 @@ class AllNewNamesTest {
             for (String name : schemas) {
                 assertThat(document).contains("\n    " + name + ":\n      type: boolean\n");
             }
-            assertThat(OpenApiFacts.of(document).promises())
-                    .containsAll(OpenApiFacts.of(openApi).promises());
+            Set<String> kept = OpenApiFacts.of(document).promises();
+            assertThat(OpenApiFacts.of(openApi).promises()).allMatch(kept::contains);
         }
     }
 

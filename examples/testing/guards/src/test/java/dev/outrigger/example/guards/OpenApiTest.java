@@ -262,7 +262,6 @@ final class OpenApiTest {
                 assertKept(operation, operations.get(operation));
             }
         }
-        // The restore has interrupted the rehearsal, which begins again some seconds later.
         await().until(() -> send("GET", "/api/v1/backups/{id}").body().endsWith("\"restores\":[]}\n"));
         assertKept(DELETION, operations.get(DELETION));
         assertKept("POST " + LAST, operations.get("POST " + LAST));
@@ -283,6 +282,10 @@ final class OpenApiTest {
         assertThat(content).as("%s: %s", operation, type).isNotNull();
         if (type.equals("application/json")) {
             assertFields(operation, map(content.get("schema")), answer.body());
+        }
+        if (expected == 202) { // A job that the next one interrupts would begin again only after some seconds.
+            new AdminClient(answer.uri().getPort())
+                    .awaitEnd(AdminClient.successful(answer).string("job_id"));
         }
     }
 
