@@ -94,6 +94,7 @@
         <zstd-jni.version>1.5.7-17</zstd-jni.version>
 
         <archunit.version>1.5.1</archunit.version>
+        <asm.version>9.10.1</asm.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.4.0</awaitility.version>
         <axe-core.version>4.11.1</axe-core.version>
@@ -532,7 +533,7 @@
                         <quiet>true</quiet>
                         <!-- Otherwise it links to pages of our other modules below the URL of the project, where there are none. -->
                         <detectOfflineLinks>false</detectOfflineLinks>
-                        <!-- What no host can import. examples/packaging/release.sh compares the rest with the descriptors of the modules. -->
+                        <!-- What no host can import. examples/testing/packaging/release.sh compares the rest with the descriptors of the modules. -->
                         <excludePackageNames>*.internal,*.internal.*,*.accesslog,*.backup.store,*.backup.store.*,*.concurrent,*.library,*.log,*.naming,*.openapi,*.ops.*,*.text,*.version</excludePackageNames>
                         <archive>
                             <manifest>

@@ -20,6 +20,7 @@
         <module>testing/support</module>
         <module>minimal</module>
         <module>kv-node</module>
+        <module>testing/guards</module>
         <module>raft-kv</module>
         <module>log-store</module>
         <module>benchmarks</module>
@@ -31,7 +32,7 @@
         <profile>
             <id>conformance</id>
             <modules>
-                <module>openapi-check</module>
+                <module>testing/openapi-check</module>
             </modules>
         </profile>
         <!-- In a profile for the same reason: the models of Kubernetes and Envoy. -->
@@ -45,7 +46,7 @@
         <profile>
             <id>browser</id>
             <modules>
-                <module>browser</module>
+                <module>testing/browser</module>
             </modules>
             <build>
                 <plugins>

@@ -57,12 +57,6 @@
             <artifactId>logback-classic</artifactId>
         </dependency>
 
-        <!-- The architecture test reads every module. -->
-        <dependency>
-            <groupId>com.tngtech.archunit</groupId>
-            <artifactId>archunit</artifactId>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-test-support</artifactId>
