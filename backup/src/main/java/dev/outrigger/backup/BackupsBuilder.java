@@ -70,7 +70,7 @@ public final class BackupsBuilder {
     private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
 
     /** More threads than cores compete for the CPU and its caches. */
-    private static final int MAX_DEFAULT_PARALLEL_SHARDS = 4;
+    static final int MAX_DEFAULT_PARALLEL_SHARDS = 4;
 
     private static final int MAX_PARALLEL_SHARDS = 64;
     private static final int MAX_COMPRESSION_LEVEL = 19;

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  */
 public record NodeAddress(String value) implements Comparable<NodeAddress> {
 
-    private static final Pattern ALLOWED = Pattern.compile("[!-~]{1,255}");
+    static final Pattern ALLOWED = Pattern.compile("[!-~]{1,255}");
 
     /**
      * @throws IllegalArgumentException if the value is empty, too long, or contains other characters than visible ASCII

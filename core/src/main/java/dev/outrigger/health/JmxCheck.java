@@ -43,7 +43,7 @@ import javax.management.ObjectName;
  */
 public final class JmxCheck implements HealthCheck {
 
-    private static final int MAX_LISTED_ATTRIBUTES = 30;
+    static final int MAX_LISTED_ATTRIBUTES = 30;
 
     /** No other result has an action. Callers add their own, and the agent recognizes a refusal by it. */
     private static final String WHEN_REFUSED =

@@ -19,7 +19,7 @@ import org.slf4j.event.Level;
 public final class Log {
 
     /** How long a level counts as off after the log of the host has said so. */
-    private static final long OFF_NANOS = TimeUnit.SECONDS.toNanos(5);
+    static final long OFF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** While the log has not told its levels, debug events are queued only if fewer events than this wait. */
     private static final int MAX_SIZE_FOR_GUESSES = 64;

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogQueue {
 
-    private static final int CAPACITY = 4_096;
+    static final int CAPACITY = 4_096;
 
     /** Room that requests cannot fill, so that many of them do not displace a warning. */
-    private static final int RESERVE = 1_024;
+    static final int RESERVE = 1_024;
 
-    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
+    static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     static final LogQueue OF_PROCESS = new LogQueue();

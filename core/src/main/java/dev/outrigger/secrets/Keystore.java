@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class Keystore implements SecretStore, AutoCloseable {
 
     private static final Log LOG = Log.of("outrigger.secrets");
-    private static final int MAX_VALUE_BYTES = 64 * 1024;
+    static final int MAX_VALUE_BYTES = 64 * 1024;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** Deriving a key is slow, so content that could not be decoded is tried again only after this time. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeystoreBuilder {
 
     /** The OWASP recommendation for PBKDF2-HMAC-SHA256. Deriving a key takes some tenths of a second. */
-    private static final int ITERATIONS = 600_000;
+    static final int ITERATIONS = 600_000;
 
     final KeystoreFile file;
     final KeystorePassword password;

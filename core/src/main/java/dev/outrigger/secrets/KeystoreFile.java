@@ -24,7 +24,7 @@ final class KeystoreFile {
 
     static final int MAX_BYTES = 16 * 1024 * 1024;
 
-    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
+    static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LOCK_RETRY_DELAY = Duration.ofMillis(20);
 
     private final Path path;

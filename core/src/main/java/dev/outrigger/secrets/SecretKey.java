@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  */
 public record SecretKey(String value) implements Comparable<SecretKey> {
 
-    private static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9._-]{1,128}");
+    static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9._-]{1,128}");
 
     public SecretKey {
         if (!isValid(value)) {

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 /** The cluster features of a sidecar: connectivity probes and, if the node is in a cluster, its routes and the leave. */
 final class ClusterModule {
 
-    private static final CheckOptions SHARD_METRICS =
+    static final CheckOptions SHARD_METRICS =
             CheckOptions.readiness().interval(Duration.ofSeconds(5)).timeout(CallTracker.TIMEOUT);
 
     private final ProblemTimes problemTimes;

@@ -49,7 +49,7 @@ public final class OpsSidecar implements AutoCloseable {
     private static final Log LOG = Log.of("outrigger.sidecar");
 
     /** How long {@link #close()} waits for requests in flight. */
-    private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(5);
 
     private final Parts parts;
     private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();

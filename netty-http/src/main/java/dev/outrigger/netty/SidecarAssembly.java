@@ -85,7 +85,7 @@ import java.util.stream.Stream;
 /** Creates the parts of a sidecar from its settings, connects them, and starts them in order. Used by one thread. */
 final class SidecarAssembly {
 
-    private static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
+    static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
 
     private final SidecarConfig config;
     private final LibraryNames names;

@@ -48,7 +48,7 @@ final class SidecarConfig {
     /** The limit for all addresses together. It bounds the memory that clients can take from the host. */
     static final int MAX_CONNECTIONS = 256;
 
-    private static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
+    static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
 
     final String nodeId;
     final HealthMonitorBuilder health = HealthMonitor.builder();

@@ -30,7 +30,7 @@ final class CheckpointRun {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** Shorter than the time for which a node that closes waits for its jobs. */
-    private static final Duration CLOSING_WAIT = Duration.ofSeconds(8);
+    static final Duration CLOSING_WAIT = Duration.ofSeconds(8);
 
     /** For the cleaner of an action that writes nothing, which may hang for weeks. */
     private static final long IDLE_POLL_MILLIS = 100;

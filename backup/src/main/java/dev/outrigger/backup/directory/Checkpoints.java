@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 final class Checkpoints {
 
     /** How long a restore waits for a checkpoint of its table, and the reverse. Other jobs wait too meanwhile. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+    static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 

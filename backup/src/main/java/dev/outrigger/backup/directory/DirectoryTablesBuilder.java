@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 @SuppressWarnings("exports") // The superclass has no member that a host can see.
 public final class DirectoryTablesBuilder extends StoppedTablesOwner {
 
-    private static final Duration DEFAULT_CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
+    static final Duration DEFAULT_CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration MAX_CHECKPOINT_TIMEOUT = Duration.ofDays(365);
 
     final Path root;

@@ -20,7 +20,7 @@ final class FileCopier {
     private static final int BLOCK_BYTES = 64 << 10;
 
     /** This part of the volume stays free, or half of what is free now if that is less. */
-    private static final int RESERVE = 10;
+    static final int RESERVE = 10;
 
     private final byte[] block = new byte[BLOCK_BYTES];
     private final byte[] zeroes = new byte[BLOCK_BYTES];

@@ -37,7 +37,7 @@ final class Reopening implements ClosedTables {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    static final Duration MAX_PAUSE = Duration.ofSeconds(10);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     /** Shorter than the wait for the threads, since the host may hold its lock while it closes the library. */

@@ -18,7 +18,7 @@ import java.nio.file.Path;
  */
 record SnapshotMoment(OpenFiles open, long now, boolean copiesAll, FileCopier copier) {
 
-    private static final long RECENT_NANOS = OpenFileSurvey.MIN_AGE_NANOS;
+    static final long RECENT_NANOS = OpenFileSurvey.MIN_AGE_NANOS;
 
     /** To close a table takes time, and changes files. Later times are those of a wrong clock. */
     private static final long CLOSING_NANOS = HOURS.toNanos(1);

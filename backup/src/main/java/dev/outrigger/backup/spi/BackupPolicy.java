@@ -45,7 +45,7 @@ public record BackupPolicy(
         KeptPeriods keepPeriods) {
 
     private static final String DEFAULT_RULE = "default";
-    private static final int MAX_SERIES_LENGTH = 1_000;
+    static final int MAX_SERIES_LENGTH = 1_000;
     private static final Duration MIN = Duration.ofSeconds(1);
 
     /** A hundred years. Longer durations could exceed the range of time values. */

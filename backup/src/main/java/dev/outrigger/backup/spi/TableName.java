@@ -11,7 +11,7 @@ import java.util.Locale;
  */
 public record TableName(String value) implements Comparable<TableName> {
 
-    private static final int MAX_ENCODED = 96;
+    static final int MAX_ENCODED = 96;
     private static final String UNESCAPED = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-";
 
     /** @throws IllegalArgumentException if the name is empty or too long, or contains an unpaired surrogate */

@@ -15,7 +15,7 @@ public record S3Location(String bucket, String prefix) implements Location {
     private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{2,254}");
 
     /** S3 keys have at most 1,024 bytes. A slash and an object's name follow the prefix. */
-    private static final int MAX_PREFIX = 768;
+    static final int MAX_PREFIX = 768;
 
     /** @throws LocationFormatException if the bucket's name or a segment of the prefix is malformed */
     public S3Location {

@@ -29,10 +29,10 @@ public final class ClusterHealthCheck implements HealthCheck {
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(1));
 
     /** A shard that moves is open on no member for a moment, as far as the others know. */
-    private static final long MISSING_NANOS = Duration.ofSeconds(4).toNanos();
+    static final long MISSING_NANOS = Duration.ofSeconds(4).toNanos();
 
     /** Longer than it takes until each member has asked its host again, and has told the others what its shards allow. */
-    private static final long NEWLY_AWAY_NANOS = Duration.ofSeconds(12).toNanos();
+    static final long NEWLY_AWAY_NANOS = Duration.ofSeconds(12).toNanos();
 
     private final Supplier<Optional<ClusterState>> state;
     private final Supplier<Optional<MemberSummary>> self;

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 public final class Connectivity {
 
     /** The number of peers is limited because each unreachable peer blocks a thread until its timeout. */
-    private static final int MAX_PEERS = 100;
+    static final int MAX_PEERS = 100;
 
     private static final CheckOptions PEER_OPTIONS = CheckOptions.readiness()
             .scope(CheckScope.CLUSTER)

@@ -27,10 +27,10 @@ import java.util.Set;
 public record MemberProblem(String reason, String message, String action, String link, Optional<Since> since) {
 
     private static final int MAX_PROBLEMS = 5;
-    private static final int MAX_NAME_LENGTH = 300;
+    static final int MAX_NAME_LENGTH = 300;
 
     /** The message of a check has the same limit, so it arrives whole. Older members accept that length, and show 300 characters. */
-    private static final int MAX_LENGTH = 1_024;
+    static final int MAX_LENGTH = 1_024;
 
     /** Shortens texts that are too long to be sent every two seconds, and leaves out a link that is too long or a script. */
     public MemberProblem {

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class WatchedFiles<T> implements WatchedResource {
 
     private static final Log LOG = Log.of("outrigger.files");
-    private static final int MAX_BYTES = 1024 * 1024;
+    static final int MAX_BYTES = 1024 * 1024;
     private static final int MAX_READS = 3;
 
     private final String name;

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DetailSanitizer {
 
-    private static final int MAX_TEXT_LENGTH = 1_024;
+    static final int MAX_TEXT_LENGTH = 1_024;
     private static final int MAX_DIGITS = 100;
-    private static final int MAX_DEPTH = 8;
+    static final int MAX_DEPTH = 8;
     private static final int MAX_VALUES = 1_000;
 
     private int valuesLeft = MAX_VALUES;

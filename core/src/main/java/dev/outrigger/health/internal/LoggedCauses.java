@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  */
 final class LoggedCauses {
 
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
-    private static final Duration MAX_DELAY = Duration.ofMinutes(10);
+    static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+    static final Duration MAX_DELAY = Duration.ofMinutes(10);
     private static final Pattern NUMBER = Pattern.compile("[0-9][0-9.,]*");
 
     /** The last line of each check that has a problem, by the name of the check. */

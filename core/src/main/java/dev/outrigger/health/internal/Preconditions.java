@@ -11,7 +11,7 @@ public final class Preconditions {
     private static final Duration MAX_DURATION = Duration.ofDays(1);
 
     /** The name of a check or a gate. Safe as a segment of a URL path, in a list of query values, and as a metric label. */
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     private Preconditions() {}
 

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class ShardPoller implements CallSchedule {
 
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
-    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(1);
+    static final long TIMEOUT = TimeUnit.SECONDS.toNanos(1);
 
     /** How long a call may take after one that was late but returned. A slow provider would otherwise fail anew with each call. */
-    private static final long TIMEOUT_WHEN_SLOW = TimeUnit.SECONDS.toNanos(5);
+    static final long TIMEOUT_WHEN_SLOW = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long MAX_AGE = TimeUnit.SECONDS.toNanos(15);
+    static final long MAX_AGE = TimeUnit.SECONDS.toNanos(15);
 
     /** The shortest time between two calls, so that a host that signals often does not cause constant polling. */
     private static final long MIN_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);

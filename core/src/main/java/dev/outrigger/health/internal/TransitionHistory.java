@@ -14,7 +14,7 @@ final class TransitionHistory {
 
     private static final String ACCEPTED = "accepted";
     private static final String REFUSED = "refused";
-    private static final int MAX_ENTRIES = 64;
+    static final int MAX_ENTRIES = 64;
 
     /** Guarded by itself. */
     private final Deque<Transition> entries = new ArrayDeque<>();

@@ -26,7 +26,7 @@ record BearerToken(Principal principal, byte[] digest) {
 
     private static final Pattern BLANKS = Pattern.compile("[ \t]+");
     private static final Pattern COMMENT = Pattern.compile("[ \t]#");
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:@/-]{1,64}");
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:@/-]{1,64}");
 
     static BearerToken of(String name, String token, Permission permission) {
         if (!ALLOWED.matcher(token).matches()) {

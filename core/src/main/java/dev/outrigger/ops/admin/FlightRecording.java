@@ -24,7 +24,7 @@ import jdk.jfr.consumer.RecordingFile;
  */
 record FlightRecording(Recording recording) implements AutoCloseable {
 
-    private static final long MAX_BYTES = 256L * 1024 * 1024;
+    static final long MAX_BYTES = 256L * 1024 * 1024;
 
     /** Events that may contain secrets: variables, properties, arguments and flags of this and other processes. */
     private static final Set<String> SECRET_EVENTS = Set.of(

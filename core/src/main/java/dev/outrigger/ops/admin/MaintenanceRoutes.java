@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  */
 public final class MaintenanceRoutes {
 
-    private static final int MAX_REASON_LENGTH = 200;
+    static final int MAX_REASON_LENGTH = 200;
     private static final int RETRY_SECONDS = 5;
 
     private static final JsonSchema SCHEMA = JsonSchema.object()

@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class RecordingRoute implements Handler {
 
-    private static final long MAX_SECONDS = 300;
+    static final long MAX_SECONDS = 300;
 
     private static final Operation OPERATION = Operation.of("diagnostics")
             .requestBody(JsonSchema.object().field("seconds", JsonSchema.integer(1, MAX_SECONDS)))

@@ -18,7 +18,7 @@ record ProbeHandler(Probe probe, ProbeResponseCache responseCache, LongPolls lon
     /** Longer headers are ignored, because the event loop searches them. */
     private static final int MAX_PREFER_LENGTH = 256;
 
-    private static final long MAX_WAIT_SECONDS = 60;
+    static final long MAX_WAIT_SECONDS = 60;
 
     @Override
     public Response handle(Request request) {

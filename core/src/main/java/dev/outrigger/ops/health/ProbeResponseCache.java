@@ -26,7 +26,7 @@ final class ProbeResponseCache {
     /** After this time the monitor is asked for a heartbeat. */
     private static final long ASK_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
-    private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(5);
+    static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** So many ticks must find a request unanswered before the monitor counts as stalled. They always fit into its five seconds. */
     private static final int UNANSWERED_TICKS = 3;
@@ -38,7 +38,7 @@ final class ProbeResponseCache {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_250);
 
     /** Long enough that no busy machine is the cause, since the event loop works all that time. */
-    private static final long DEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
+    static final long DEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final HealthMonitor monitor;
     private final HealthJson healthJson;

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class ShardListCache {
 
     private static final Log LOG = Log.of("outrigger.health");
-    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
-    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(1);
+    static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+    static final Duration PAGE_TIMEOUT = Duration.ofSeconds(1);
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long the memory of a list is kept while no request needs it. */

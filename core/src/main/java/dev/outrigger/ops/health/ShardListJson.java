@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardListJson implements ShardVisitor {
 
     /** About 400,000 shards without names: enough for any node, and a limit for a provider that never stops. */
-    private static final int MAX_BYTES = 48 << 20;
+    static final int MAX_BYTES = 48 << 20;
 
     /**
      * The longest possible entry is shorter: five numbers, the longest texts, the field names, and a name, whose

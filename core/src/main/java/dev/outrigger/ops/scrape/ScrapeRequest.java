@@ -37,9 +37,9 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
     private static final int OK = 200;
     private static final String VARY = "Accept, Accept-Encoding";
 
-    private static final double DEFAULT_TIMEOUT_SECONDS = 10;
+    static final double DEFAULT_TIMEOUT_SECONDS = 10;
     private static final double MIN_TIMEOUT_SECONDS = 0.01;
-    private static final double MAX_TIMEOUT_SECONDS = 300;
+    static final double MAX_TIMEOUT_SECONDS = 300;
     private static final Duration MIN_MARGIN = Duration.ofMillis(500);
     private static final double NANOS_PER_SECOND = 1e9;
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** The name of a task type. Safe as a metric label. */
 public record TaskType(String value) {
 
-    private static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+    static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     public TaskType {
         if (!ALLOWED.matcher(value).matches()) {

@@ -44,7 +44,7 @@ final class AgentSettings {
             "compare the pattern with the names of the product's MBeans, including all keys and quotes.";
 
     /** Neither the products with presets nor jmx_exporter use this port. */
-    private static final Map<String, String> DEFAULTS = Map.of("address", "127.0.0.1", "port", "9180");
+    static final Map<String, String> DEFAULTS = Map.of("address", "127.0.0.1", "port", "9180");
 
     private static final Map<String, String> DEFAULTS_OF_EXPORTER = Map.of("address", "0.0.0.0");
 

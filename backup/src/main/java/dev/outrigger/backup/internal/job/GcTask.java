@@ -35,7 +35,7 @@ public final class GcTask extends MaintenanceTask {
 
     public static final String TYPE = "gc";
 
-    private static final Duration INTERVAL = Duration.ofDays(1);
+    static final Duration INTERVAL = Duration.ofDays(1);
 
     private final MaintenanceService maintenance;
 

@@ -30,11 +30,11 @@ final class LocationTrial {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private static final Duration INTERVAL = Duration.ofMinutes(5);
+    static final Duration INTERVAL = Duration.ofMinutes(5);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
 
     /** A trial that takes longer counts as failed until it ends. */
-    private static final Duration MAX_DURATION = Duration.ofSeconds(15);
+    static final Duration MAX_DURATION = Duration.ofSeconds(15);
 
     /** Our words for these causes say less than the exception. */
     private static final Set<IoCause> NEED_DETAILS = Set.of(IoCause.UNKNOWN, IoCause.UNTRUSTED, IoCause.TLS);

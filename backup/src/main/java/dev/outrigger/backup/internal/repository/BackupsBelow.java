@@ -28,7 +28,7 @@ public record BackupsBelow(List<Location> locations, boolean complete) {
     public static final BackupsBelow NONE = new BackupsBelow(List.of(), true);
     public static final BackupsBelow UNKNOWN = new BackupsBelow(List.of(), false);
 
-    private static final int MAX_SEARCHED = 200;
+    static final int MAX_SEARCHED = 200;
     private static final int PAGE = 1_000;
 
     /**

@@ -26,7 +26,7 @@ public record ChangeRecord(ChangedFiles files, long count) {
     static final int MAX_BYTES = 1 << 20;
 
     /** Enough for a thousand usual paths. */
-    private static final int MAX_PATH_CHARS = 50_000;
+    static final int MAX_PATH_CHARS = 50_000;
 
     private static final int FORMAT_VERSION = 1;
     private static final String FILES = "files";

@@ -25,16 +25,16 @@ import java.util.stream.Stream;
  */
 public final class Prefetch {
 
-    private static final int MAX_BATCH_BYTES = 8 << 20;
+    static final int MAX_BATCH_BYTES = 8 << 20;
 
     /** A throttle lets one transfer of this size run ahead of its rate anyway. */
-    private static final int THROTTLED_BATCH_BYTES = 1 << 20;
+    static final int THROTTLED_BATCH_BYTES = 1 << 20;
 
-    private static final int BATCHES_IN_HEAP = 32;
+    static final int BATCHES_IN_HEAP = 32;
     private static final int MAX_BATCH_ITEMS = 256;
 
     /** Fewer files at once would save less than it costs that nothing is unpacked meanwhile. */
-    private static final int MIN_BATCH_ITEMS = 8;
+    static final int MIN_BATCH_ITEMS = 8;
 
     private final List<Item> items;
     private final Set<ObjectName> names;

@@ -21,7 +21,7 @@ public record VerificationRecord(Instant verifiedAt, String node, VerificationRe
     /** The maximum length of a stored result. */
     static final int MAX_BYTES = 1024 * 1024;
 
-    private static final int MAX_FINDINGS = 100;
+    static final int MAX_FINDINGS = 100;
 
     /** Writes the fields of this record. */
     public void write(JsonWriter json) {

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  */
 public final class VersionMap {
 
-    private static final int MAX_VERSIONS = 200_000;
+    static final int MAX_VERSIONS = 200_000;
     private static final int FIRST_SLOTS = 64;
     private static final long FREE = 0;
 

@@ -52,7 +52,7 @@ import java.util.stream.Collectors;
 public final class DirectoryStore implements ReportingStore {
 
     /** The directory may be on a network file system. */
-    private static final int PARALLEL_REQUESTS = 16;
+    static final int PARALLEL_REQUESTS = 16;
 
     /** How many names a listing keeps: at most a sixteenth of the heap. The directory is read again for each such part. */
     private static final int NAMES_IN_MEMORY =

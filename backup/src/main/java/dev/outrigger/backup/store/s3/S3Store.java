@@ -47,10 +47,10 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 public final class S3Store implements ReportingStore {
 
     /** A bucket needs some 20 ms for each request, and there can be 10,000 shards. */
-    private static final int MAX_PARALLEL_REQUESTS = 32;
+    static final int MAX_PARALLEL_REQUESTS = 32;
 
     /** The cheaper storage classes bill a smaller object as if it had this length. */
-    private static final int MIN_BILLED_BYTES = 128 << 10;
+    static final int MIN_BILLED_BYTES = 128 << 10;
 
     private final S3Bucket bucket;
     private final S3ConditionalWrites writes;

@@ -23,15 +23,15 @@ public record HttpLimits(
         int maxHeaderBytes,
         int maxBodyBytes) {
 
-    private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration HEADER_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Common load balancers close an idle connection after 60 s, and they should be the first to close it. */
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(120);
+    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(120);
 
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_HEADER_BYTES = 16 * 1024;
-    private static final int MAX_BODY_BYTES = 64 * 1024;
+    static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+    static final int MAX_HEADER_BYTES = 16 * 1024;
+    static final int MAX_BODY_BYTES = 64 * 1024;
 
     public static final HttpLimits DEFAULT = new HttpLimits(
             HEADER_TIMEOUT, BODY_TIMEOUT, IDLE_TIMEOUT, RESPONSE_TIMEOUT, MAX_HEADER_BYTES, MAX_BODY_BYTES);

@@ -37,7 +37,7 @@ public final class RequestHead implements Request {
     private static final int INTS_PER_FIELD = 4;
     private static final byte[] NO_BODY = new byte[0];
     private static final String REQUEST_ID = "X-Request-Id";
-    private static final int MAX_REQUEST_ID_BYTES = 128;
+    static final int MAX_REQUEST_ID_BYTES = 128;
 
     private final RequestIds ids;
 

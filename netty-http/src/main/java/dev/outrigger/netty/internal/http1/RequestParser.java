@@ -15,7 +15,7 @@ import java.util.Arrays;
 public final class RequestParser {
 
     /** A longer request target gets a 414. */
-    private static final int MAX_TARGET_BYTES = 8 * 1024;
+    static final int MAX_TARGET_BYTES = 8 * 1024;
 
     /** Room for the longest known method, a version and the separators. */
     private static final int METHOD_AND_VERSION_BYTES = 32;
@@ -23,7 +23,7 @@ public final class RequestParser {
     private static final int MAX_REQUEST_LINE_BYTES = MAX_TARGET_BYTES + METHOD_AND_VERSION_BYTES;
 
     /** A header with more fields gets a 431. */
-    private static final int MAX_FIELDS = 100;
+    static final int MAX_FIELDS = 100;
 
     private static final byte LF = '\n';
     private static final byte[] GET = Ascii.bytes("GET");

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditBacklog {
 
-    private static final int MAX_WAITING = 64;
+    static final int MAX_WAITING = 64;
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final int limit;

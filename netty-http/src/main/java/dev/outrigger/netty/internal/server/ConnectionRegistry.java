@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionRegistry {
 
-    private static final int MAX_LONG_LIVED = 64;
+    static final int MAX_LONG_LIVED = 64;
 
     /** The request of a distant or busy client arrives some time after its connection: 200 ms, and one step of the cached clock. */
     private static final long MIN_SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200 + 250);

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class EventQueue implements EventSink {
 
     /** The limit for unsent events, in this queue and in the socket's queue together. */
-    private static final int MAX_UNSENT_BYTES = 64 * 1024;
+    static final int MAX_UNSENT_BYTES = 64 * 1024;
 
     private final Runnable wake;
     private final Queue<byte[]> events = new ConcurrentLinkedQueue<>();

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventStreamWriter implements BodyWriter {
 
-    private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(15);
-    private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(15);
+    static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** Keeps load balancers from closing an idle connection, and detects clients that have disconnected. */
     private static final byte[] KEEP_ALIVE_COMMENT = Ascii.bytes(":\n\n");

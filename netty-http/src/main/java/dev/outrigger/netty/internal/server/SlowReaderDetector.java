@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class SlowReaderDetector {
 
     /** The time limit grows by one second whenever the client has read this many bytes. */
-    private static final int RESPONSE_BYTES_PER_SECOND = 16 * 1024;
+    static final int RESPONSE_BYTES_PER_SECOND = 16 * 1024;
 
     private final SendBuffer sendBuffer;
     private final long responseNanos;

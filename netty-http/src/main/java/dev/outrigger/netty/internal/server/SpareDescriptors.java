@@ -11,7 +11,7 @@ import java.util.Deque;
  */
 final class SpareDescriptors {
 
-    private static final int COUNT = 16;
+    static final int COUNT = 16;
 
     /** Sockets that are never connected. */
     private final Deque<SocketChannel> spares = new ArrayDeque<>();

@@ -5,8 +5,8 @@ import dev.outrigger.http.Lane;
 /** The worker pools of the lanes. Each lane has its own threads, so that one cannot block another. */
 public final class WorkerPools {
 
-    private static final int THREADS = 2;
-    private static final int MAX_QUEUED = 64;
+    static final int THREADS = 2;
+    static final int MAX_QUEUED = 64;
 
     /** One for each connection that a sidecar can have. */
     private static final int MAX_QUEUED_LOADS = 256;

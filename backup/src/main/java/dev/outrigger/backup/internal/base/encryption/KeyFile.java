@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public final class KeyFile {
 
-    private static final int MAX_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("(?i)AGE-SECRET-KEY-(PQ-)?1|AGE-PLUGIN-[\\w-]+-1\\w{20}|PRIVATE KEY-----");
 

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class TimedKeyReader {
 
     /** The program that writes to a pipe may first call a service. */
-    private static final Duration TIMEOUT_AT_START = Duration.ofMinutes(1);
+    static final Duration TIMEOUT_AT_START = Duration.ofMinutes(1);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final KeyFile file;
     private final boolean mayBePipe;

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record Product(String name, String version) {
 
-    private static final Pattern ALLOWED = Pattern.compile("[a-z][a-z0-9_-]{0,47}");
+    static final Pattern ALLOWED = Pattern.compile("[a-z][a-z0-9_-]{0,47}");
 
     /** Fields of the manifest that a product's version field must not replace. */
     private static final Set<String> RESERVED = Set.of("format_version", "min_reader_version");

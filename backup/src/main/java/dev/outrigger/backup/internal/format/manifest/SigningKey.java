@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** The key that signs the manifests of a host, with HMAC-SHA256. Immutable. {@link #toString} does not show the key. */
 public final class SigningKey {
 
-    private static final int MIN_BYTES = 16;
+    static final int MIN_BYTES = 16;
     private static final String ALGORITHM = "HmacSHA256";
 
     private final SecretKeySpec key;

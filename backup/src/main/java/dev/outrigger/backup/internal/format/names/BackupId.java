@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record BackupId(String value) implements Comparable<BackupId> {
 
-    private static final String ALLOWED = "[A-Za-z0-9][A-Za-z0-9._-]{0,95}";
+    static final String ALLOWED = "[A-Za-z0-9][A-Za-z0-9._-]{0,95}";
     private static final Pattern STORED = Pattern.compile("(" + ALLOWED + ")(~[1-9][0-9]{0,2})?");
     private static final char SEPARATOR = '~';
 

@@ -28,7 +28,7 @@ public record ChangeRecordName(String writer, String table, long earlier, long e
         implements RecordName {
 
     /** What the other parts leave of the longest name of an object. */
-    private static final int MAX_TABLE_CHARS = 84;
+    static final int MAX_TABLE_CHARS = 84;
 
     private static final Pattern PATTERN = Pattern.compile(
             "([^~]+)~changed~((?:[\\w.-]|%[0-9A-F]{2})+)~([0-9]{12})~([0-9]{12})~(" + SeriesId.RANDOM + ")\\.json");

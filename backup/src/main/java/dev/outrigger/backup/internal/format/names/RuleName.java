@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  */
 public record RuleName(String value) {
 
-    private static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     /** @throws IllegalArgumentException if the name is malformed */
     public RuleName {

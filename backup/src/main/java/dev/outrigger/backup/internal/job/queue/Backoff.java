@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
  */
 public final class Backoff {
 
-    private static final long UNIT_SECONDS = 10;
-    private static final long MAX_SECONDS = Duration.ofHours(1).toSeconds();
-    private static final long MAX_WAIT_SECONDS = Duration.ofMinutes(5).toSeconds();
+    static final long UNIT_SECONDS = 10;
+    static final long MAX_SECONDS = Duration.ofHours(1).toSeconds();
+    static final long MAX_WAIT_SECONDS = Duration.ofMinutes(5).toSeconds();
     private static final double JITTER = 0.1;
 
     private final RandomGenerator random;

@@ -123,7 +123,7 @@ final class TaskEventLogs {
     private static final class TaskEventLog {
 
         private static final Log LOG = Log.of("outrigger.task");
-        private static final int MAX_EVENTS = 256;
+        static final int MAX_EVENTS = 256;
         private static final long IDS_PER_MILLISECOND = 1_000;
 
         /** Oldest first. Guarded by this. */

@@ -31,7 +31,7 @@ final class TaskWorkers {
     private static final Duration FAILURE_DELAY = Duration.ofSeconds(5);
 
     /** How many tasks of a type may run beyond its concurrency. A stalled task keeps its threads and buffers. */
-    private static final int MAX_STALLED = 16;
+    static final int MAX_STALLED = 16;
 
     /** The error of a task that was running at each crash of the process: it may be the cause, so it is not started again. */
     private static final String PROCESS_DIED = "The process has ended during each attempt at this job."

@@ -24,7 +24,7 @@ final class SharedDeadlines {
     private static final RestoreId REGISTER = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "deadlines");
 
     /** After its start, a member waits this long for what the others know. Then it judges alone. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final JobDeadlines own;
     private final Map<ScheduledJob, JobTimetable> timings;

@@ -30,7 +30,7 @@ final class ShardAssignments {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** Ends a backup whose members fail again and again. */
-    private static final int MAX_FAILURES = 3;
+    static final int MAX_FAILURES = 3;
 
     /** They take less than half of the result of a job. */
     private static final int MAX_RUNS_PER_REQUEST = 8_000;
@@ -52,7 +52,7 @@ final class ShardAssignments {
     private static final Duration NOT_LED_RETRY_DELAY = Duration.ofSeconds(1);
 
     /** A member stops after half the member timeout without a renewal. Six renewals in each timeout leave room for lost requests. */
-    private static final int RENEWALS_PER_TIMEOUT = 6;
+    static final int RENEWALS_PER_TIMEOUT = 6;
 
     /** Well below the interval of renewals. */
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofMillis(500);

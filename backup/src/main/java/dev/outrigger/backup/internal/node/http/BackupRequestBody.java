@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record BackupRequestBody(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule) {
 
-    private static final int MAX_TABLES = 10_000;
+    static final int MAX_TABLES = 10_000;
 
     public BackupRequestBody {
         tables = List.copyOf(tables);

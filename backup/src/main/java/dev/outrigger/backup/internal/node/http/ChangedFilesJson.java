@@ -43,7 +43,7 @@ final class ChangedFilesJson {
                                             .nullable())))
             .field("next", JsonSchema.string().nullable());
 
-    private static final int MAX_KEPT = 100;
+    static final int MAX_KEPT = 100;
 
     private record Listed(ChangedTable table, ChangeRecordName name, String file) {}
 

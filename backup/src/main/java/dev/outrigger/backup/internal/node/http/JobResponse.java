@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public final class JobResponse {
 
     private static final int DEFAULT_WAIT_SECONDS = 600;
-    private static final int MAX_WAIT_SECONDS = 3600;
+    static final int MAX_WAIT_SECONDS = 3600;
     private static final Problem STARTING = Problem.busy(
             "The node is starting, and takes no jobs yet. Try again in a few seconds.", ErrorMapping.RETRY_SECONDS);
     private static final Problem BAD_WAIT = Problem.badRequest("Query parameter wait: expected whole seconds from 0 to "

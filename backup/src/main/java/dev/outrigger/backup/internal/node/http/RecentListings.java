@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 final class RecentListings {
 
-    private static final Duration MAX_AGE = Duration.ofMinutes(1);
+    static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     private final Repositories repositories;
     private final LongSupplier nanoTime;

@@ -18,13 +18,13 @@ final class SearchesBelow {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private static final Duration MAX_TIME = Duration.ofSeconds(5);
+    static final Duration MAX_TIME = Duration.ofSeconds(5);
 
     /** A search can cost hundreds of requests. */
     private static final Duration REUSE = Duration.ofMinutes(1);
 
     /** The status page accepts older results, since it can be open for weeks. */
-    private static final Duration CACHED_REUSE = Duration.ofMinutes(10);
+    static final Duration CACHED_REUSE = Duration.ofMinutes(10);
 
     private final Repositories repositories;
     private final LongSupplier nanoTime;

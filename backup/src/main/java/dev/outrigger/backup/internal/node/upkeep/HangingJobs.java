@@ -15,7 +15,7 @@ import java.util.Map;
 final class HangingJobs {
 
     /** Long, since a host may pause jobs while it is busy, and a collection reports nothing while it reads manifests. */
-    private static final Duration MAX_STANDSTILL = Duration.ofDays(1);
+    static final Duration MAX_STANDSTILL = Duration.ofDays(1);
 
     private Map<Position, Long> reachedAt = Map.of(); // guarded by this
 

@@ -33,13 +33,13 @@ import java.util.stream.Stream;
 record RecurringJob(String type, String name, Location location, int failures, Optional<ScheduledJob> scheduled) {
 
     /** Jobs that have waited in vain count only after so long. The store may come back, and the check of locations reports it meanwhile. */
-    private static final Duration MAX_OUTAGE = Duration.ofHours(6);
+    static final Duration MAX_OUTAGE = Duration.ofHours(6);
 
     /** After one failure of a verification or a rehearsal, the next run often has another backup, or more space. */
-    private static final int SCHEDULED_FAILURES = 2;
+    static final int SCHEDULED_FAILURES = 2;
 
     /** Retention has no schedule of its own, and the next backup may be days away, or the job of another member. */
-    private static final Duration RETENTION_RETRY = Duration.ofMinutes(30);
+    static final Duration RETENTION_RETRY = Duration.ofMinutes(30);
 
     static List<RecurringJob> of(BackupPolicies policies) {
         List<RecurringJob> all = new ArrayList<>();

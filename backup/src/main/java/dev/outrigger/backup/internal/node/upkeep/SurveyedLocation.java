@@ -23,10 +23,10 @@ final class SurveyedLocation {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** Each job of this node makes a survey due, so this is only for what other nodes have done. */
-    private static final Duration INTERVAL = Duration.ofHours(6);
+    static final Duration INTERVAL = Duration.ofHours(6);
 
     /** The operator may have acted on another member, or at the store. */
-    private static final Duration INTERVAL_WHILE_STOPPED = Duration.ofMinutes(5);
+    static final Duration INTERVAL_WHILE_STOPPED = Duration.ofMinutes(5);
 
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofMinutes(1);
 

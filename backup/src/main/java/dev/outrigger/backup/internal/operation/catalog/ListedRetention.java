@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class ListedRetention implements CatalogScan.Observer {
 
-    private static final int MAX_BACKUPS = 15_000;
+    static final int MAX_BACKUPS = 15_000;
     private static final int MAX_TABLE_CHARACTERS = 4_000_000;
 
     private final BackupContext context;

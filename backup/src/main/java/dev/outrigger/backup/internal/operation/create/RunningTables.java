@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningTables implements AutoCloseable {
 
     /** No table begins beside so much data. Its snapshot would only grow old, and its list of files take memory. */
-    private static final long MAX_BYTES = 64 << 20;
+    static final long MAX_BYTES = 64 << 20;
 
     private final AttemptContext attempt;
     private final int maxShards;

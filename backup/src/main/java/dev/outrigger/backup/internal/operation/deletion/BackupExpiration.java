@@ -46,7 +46,7 @@ public final class BackupExpiration {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** How many backups are deleted together. If the process dies meanwhile, each of them can keep an undecided marker. */
-    private static final int MAX_AT_ONCE = 100;
+    static final int MAX_AT_ONCE = 100;
 
     private final BackupContext context;
     private final BackupRepository repository;

@@ -28,9 +28,9 @@ import java.util.TreeMap;
 record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
 
     /** Beyond this number, processes are forgotten of which no backup has been seen for {@link #MIN_MEMORY}. That can only raise a notice. */
-    private static final int MAX_PROCESSES = 1_000;
+    static final int MAX_PROCESSES = 1_000;
 
-    private static final Duration MIN_MEMORY = Duration.ofDays(30);
+    static final Duration MIN_MEMORY = Duration.ofDays(30);
 
     Lineage {
         processes = Map.copyOf(processes);

@@ -45,7 +45,7 @@ public record ReplacementNote(
         boolean wasEmptied,
         String dismissRequest) {
 
-    private static final int MAX_BACKUPS = 5;
+    static final int MAX_BACKUPS = 5;
 
     private static final String CHOOSE =
             "choose a backup from the list, which marks those that are damaged or cannot be read, and restore it";

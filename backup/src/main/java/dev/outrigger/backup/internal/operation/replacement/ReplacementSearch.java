@@ -34,7 +34,7 @@ public final class ReplacementSearch {
     private static final Duration REFRESH = Duration.ofMinutes(1);
 
     /** How often the index of the writer is listed without a note. Each backup and each rule looks too. */
-    private static final Duration QUIET = Duration.ofMinutes(10);
+    static final Duration QUIET = Duration.ofMinutes(10);
 
     /** A large location is listed less often: the pause is so many times as long as the listing. */
     private static final int PAUSE_FACTOR = 100;

@@ -24,7 +24,7 @@ import java.util.UUID;
 /** Checks that a rehearsal leaves a tenth of the volume free for the live tables. Safe for use by many threads. */
 public final class RehearsalSpace {
 
-    private static final int RESERVE = 10;
+    static final int RESERVE = 10;
 
     private final RestoreContext context;
     private final LocalShards rehearsedHere;

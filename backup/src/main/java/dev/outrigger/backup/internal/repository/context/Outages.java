@@ -15,7 +15,7 @@ public final class Outages {
     public static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
     /** What the tool gives a file that fails alone. It records no damage, and somebody waits for its result. */
-    private static final Duration MAX_FILE_FAULT_IN_TOOL = Duration.ofSeconds(30);
+    static final Duration MAX_FILE_FAULT_IN_TOOL = Duration.ofSeconds(30);
 
     /** Subjects can be files, which may be deleted before they are ever read. */
     private static final int MAX_SUBJECTS = 10_000;

@@ -33,7 +33,7 @@ public final class Retries {
     public static final String ANY_KIND = "";
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     /** How often a file that gets no time must fail alone. The first failure may have been the last moment of an outage. */
     private static final int FAILURES_ALONE = 2;

@@ -23,13 +23,13 @@ public final class SnapshotSpace {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** Backups that wait for their stores may hold this part of the free space together: a tenth. */
-    private static final int MAX_PART = 10;
+    static final int MAX_PART = 10;
 
     /** No size is known in advance. A further snapshot fits if one as large as all others would take at most this part of the free space. */
-    private static final int FURTHER_PART = 2;
+    static final int FURTHER_PART = 2;
 
     /** A backup's own tables overlap only to save time. So they may take just this part of the space that the next snapshot may need. */
-    private static final int OVERLAP_PART = 100;
+    static final int OVERLAP_PART = 100;
 
     /** To measure a snapshot can mean to look at each of its files. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);

@@ -14,7 +14,7 @@ public final class FailedReadException extends StoreException {
     private static final long serialVersionUID = 1L;
 
     /** How often a read must fail in a row before the file counts as unreadable. */
-    private static final int READS = 3;
+    static final int READS = 3;
 
     private final String description;
     private final transient ObjectName file;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class PieceList implements Closeable {
 
     /** A longer list is read twice: no piece may be blamed for damage of the list, whose hash is known only at its end. */
-    private static final int MAX_BYTES_IN_MEMORY = 256 << 10;
+    static final int MAX_BYTES_IN_MEMORY = 256 << 10;
 
     /** How many lists fit into a sixteenth of the heap. */
     public static final long MAX_OPEN = Runtime.getRuntime().maxMemory() / 16 / MAX_BYTES_IN_MEMORY;

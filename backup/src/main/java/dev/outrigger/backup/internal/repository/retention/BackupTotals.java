@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Number and size of the backups of each writer and rule. Limited to 100 pairs; the others are counted together. Used by one thread. */
 public final class BackupTotals {
 
-    private static final int MAX_GROUPS = 100;
+    static final int MAX_GROUPS = 100;
     private static final Group OTHERS = new Group("(others)", "(others)");
 
     private final Map<Group, Total> totals = new LinkedHashMap<>();

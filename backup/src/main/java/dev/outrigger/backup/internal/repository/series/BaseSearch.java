@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class BaseSearch {
 
     /** A member that has never led a shard finds that out only at the end. */
-    private static final int MAX_MANIFESTS = 100;
+    static final int MAX_MANIFESTS = 100;
 
     private final SeriesId series;
     private final String nodeId;

@@ -25,7 +25,7 @@ import java.util.function.BinaryOperator;
  */
 public record IdleWriter(BackupRepository repository, BackupId backup) {
 
-    private static final Duration MAX_IDLE = Duration.ofDays(1);
+    static final Duration MAX_IDLE = Duration.ofDays(1);
 
     /**
      * Returns when the writer has last written its lock file, if that and its last piece are more than a day old.

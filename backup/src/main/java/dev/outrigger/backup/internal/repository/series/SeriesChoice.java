@@ -41,7 +41,7 @@ public final class SeriesChoice {
     private static final int MAX_SEARCHED = 200;
 
     /** The runs of all shards take 3 MB of a manifest then. Each backup can add one for each shard. */
-    private static final long MAX_RUNS = 200_000;
+    static final long MAX_RUNS = 200_000;
 
     private final BackupContext context;
     private final BackupRepository repository;

@@ -11,8 +11,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 public record EntryName(String value) implements Comparable<EntryName> {
 
-    private static final int MAX_BYTES = 4096;
-    private static final int MAX_SEGMENT_BYTES = 255;
+    static final int MAX_BYTES = 4096;
+    static final int MAX_SEGMENT_BYTES = 255;
     private static final int MAX_CHARACTER_BYTES = 3; // of a char; a surrogate pair has four
 
     /** @throws IllegalArgumentException if the path is malformed */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class TarEntries {
 
     /** The maximum length of the text about an entry: names, times, attributes. */
-    private static final int MAX_TEXT_BYTES = 1 << 20;
+    static final int MAX_TEXT_BYTES = 1 << 20;
 
     private final RawInput raw;
 

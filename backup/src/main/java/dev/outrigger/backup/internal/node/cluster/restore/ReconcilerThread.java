@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 public final class ReconcilerThread implements AutoCloseable {
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /** Further tables wait. */
     private static final int MAX_SWAPS = 32;
