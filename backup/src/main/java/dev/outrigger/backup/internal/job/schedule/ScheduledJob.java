@@ -5,7 +5,6 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlannedTimes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,13 +14,19 @@ public record ScheduledJob(Kind kind, Location location) {
     /** What is done. */
     public enum Kind {
         /** Makes a backup of all tables. */
-        BACKUP,
+        BACKUP("backup"),
         /** Makes an additional backup of all tables at once, because a backup is damaged. */
-        REPAIR,
+        REPAIR("repair"),
         /** Verifies all backups. */
-        SCRUB,
+        SCRUB("scrub"),
         /** Rehearses the restore of the last backup. */
-        PROVE;
+        PROVE("prove");
+
+        private final String label;
+
+        Kind(String label) {
+            this.label = label;
+        }
 
         /** Tells whether the job runs at regular intervals. */
         boolean isRecurring() {
@@ -51,9 +56,9 @@ public record ScheduledJob(Kind kind, Location location) {
             };
         }
 
-        /** For a recurring kind, this is also the type of its jobs. */
+        /** Returns the name that is stored. For a recurring kind, it is also the type of its jobs. */
         public String label() {
-            return name().toLowerCase(Locale.ROOT);
+            return label;
         }
     }
 
