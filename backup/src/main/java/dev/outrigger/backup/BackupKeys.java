@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.base.encryption.RecipientParser;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
-import dev.outrigger.backup.internal.base.encryption.TypedRecipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.node.KeysCheck;
@@ -20,11 +20,11 @@ record BackupKeys(
         List<SigningKey> alsoAccepted,
         boolean unsignedAccepted,
         boolean clearAllowed,
-        TypedRecipients typedRecipients,
+        RecipientParser typedRecipients,
         Optional<HostIdentities> privateKeys) {
 
     static final BackupKeys NONE =
-            new BackupKeys(Optional.empty(), List.of(), false, false, TypedRecipients.NONE, Optional.empty());
+            new BackupKeys(Optional.empty(), List.of(), false, false, RecipientParser.NONE, Optional.empty());
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final String SET_SIGNING_KEY =
@@ -50,10 +50,10 @@ record BackupKeys(
         return unsignedAccepted ? signer.acceptingUnsigned() : signer;
     }
 
-    Encryption encryption() {
+    EncryptionKeys encryption() {
         return privateKeys
-                .map(keys -> new Encryption(recipients(), keys))
-                .orElseGet(() -> Encryption.of(recipients(), Identities.NONE));
+                .map(keys -> new EncryptionKeys(recipients(), keys))
+                .orElseGet(() -> EncryptionKeys.of(recipients(), Identities.NONE));
     }
 
     /**
@@ -72,7 +72,7 @@ record BackupKeys(
                     "Encrypted backups need a signing key, since anybody who knows the public key could forge one."
                             + SET_SIGNING_KEY);
         }
-        if (recipients().encrypt() && privateKeys.isEmpty() && policies.stream().anyMatch(BackupKeys::rehearses)) {
+        if (recipients().encrypt() && privateKeys.isEmpty() && policies.stream().anyMatch(BackupKeys::testsRestores)) {
             throw new IllegalArgumentException(
                     "Test restores of encrypted backups are scheduled, but this node has no private key."
                             + " Set backup-identity-file (or the application's code: identityFile)."
@@ -89,7 +89,7 @@ record BackupKeys(
         }
     }
 
-    private static boolean rehearses(BackupPolicy policy) {
+    private static boolean testsRestores(BackupPolicy policy) {
         return policy.proveEvery().isPresent() || policy.times().rehearsals().isPresent();
     }
 

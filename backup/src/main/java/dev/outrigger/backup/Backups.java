@@ -3,18 +3,18 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.CleanupTask;
+import dev.outrigger.backup.internal.job.DataOriginFinder;
 import dev.outrigger.backup.internal.job.DroppedTableService;
-import dev.outrigger.backup.internal.job.GcTask;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.MaintenanceService;
-import dev.outrigger.backup.internal.job.NodePredecessors;
-import dev.outrigger.backup.internal.job.RehearsalTask;
-import dev.outrigger.backup.internal.job.RestoreOutlook;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
+import dev.outrigger.backup.internal.job.RestoreWarningStatus;
+import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
-import dev.outrigger.backup.internal.job.WaitingBackups;
+import dev.outrigger.backup.internal.job.WaitingBackupSnapshots;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.metrics.TaskMetrics;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
@@ -22,15 +22,15 @@ import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
-import dev.outrigger.backup.internal.job.schedule.LatestBackups;
-import dev.outrigger.backup.internal.node.BackupHistory;
+import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
 import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
-import dev.outrigger.backup.internal.node.UnfinishedJobs;
+import dev.outrigger.backup.internal.node.UnfinishedJobsText;
+import dev.outrigger.backup.internal.node.UsedLocations;
 import dev.outrigger.backup.internal.node.http.BackupOverview;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.CatalogRoutes;
@@ -43,7 +43,7 @@ import dev.outrigger.backup.internal.node.http.RequestListener;
 import dev.outrigger.backup.internal.node.http.RestoreRoutes;
 import dev.outrigger.backup.internal.node.upkeep.UpkeepCheck;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
-import dev.outrigger.backup.internal.operation.replacement.OtherMembers;
+import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementCheck;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
@@ -120,7 +120,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final StateDirectoryCheck stateCheck;
     private final Optional<KeysCheck> keysCheck;
     private final UnusedSettings unusedSettings;
-    private final SidecarWait sidecarWait;
+    private final SidecarStartWait sidecarWait;
     private final LocationCheck locationCheck;
     private final UpkeepCheck upkeepCheck;
     private final Set<String> hostTaskTypes;
@@ -139,10 +139,10 @@ public final class Backups implements Extension, AutoCloseable {
     /** The names that checks and routes have in the sidecar, once it starts. */
     private volatile LibraryNames names = LibraryNames.unchanged();
 
-    private final WaitingBackups waitingBackups;
+    private final WaitingBackupSnapshots waitingBackups;
     private final BackupService backups;
     private final RestoreService restores;
-    private final MaintenanceService maintenance;
+    private final StoredBackupService maintenance;
     private final DroppedTableService droppedTables;
     private final BackupPolicies policies;
     private final Set<Location> roots;
@@ -150,7 +150,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final JobServices services;
     private final Topology topology;
     private final JobDeadlines deadlines;
-    private final LatestBackups latest;
+    private final LatestBackupOutcomes latest;
     private final ReplacementSearch search;
     private final ReplacementCheck replacementCheck;
     private final Optional<RestoreWait> restoreWait;
@@ -167,11 +167,11 @@ public final class Backups implements Extension, AutoCloseable {
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
         this.startedByHost = settings.startedByHost;
         this.closedTables = new ClosedTablesCheck(settings.source, settings.target);
-        this.waitingBackups = new WaitingBackups(settings.target, settings.nanoTime::getAsLong);
+        this.waitingBackups = new WaitingBackupSnapshots(settings.target, settings.nanoTime::getAsLong);
         this.policies = settings.policies;
         this.roots = Set.copyOf(settings.roots);
         this.deadlines = JobDeadlines.open(settings.stateDirectory, policies, settings.clock, this::jobs);
-        this.latest = new LatestBackups(policies, settings.clock, this::jobs, deadlines);
+        this.latest = new LatestBackupOutcomes(policies, settings.clock, this::jobs, deadlines);
 
         Topology.Factory chosen = settings.topology();
         int hostWorkers = settings.hostTasks.values().stream()
@@ -187,7 +187,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
-        this.maintenance = new MaintenanceService(services, restores, topology.rehearsedShards());
+        this.maintenance = new StoredBackupService(services, restores, topology.testedShards());
         this.droppedTables = new DroppedTableService(services);
         this.scheduler = topology.newScheduler(backups);
         this.search = new ReplacementSearch(
@@ -198,7 +198,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.upkeepCheck = new UpkeepCheck(
                 services, maintenance, deadlines, topology.tableWriter(), settings.writableRoots(), () -> started);
         this.unusedSettings = new UnusedSettings(settings);
-        this.sidecarWait = new SidecarWait(queue);
+        this.sidecarWait = new SidecarStartWait(queue);
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
@@ -213,7 +213,7 @@ public final class Backups implements Extension, AutoCloseable {
                 policies.locations().isEmpty() ? settings.roots : policies.locations(),
                 settings::isOnlyRead,
                 services,
-                new BackupHistory(this::jobs, topology::writesTo),
+                new UsedLocations(this::jobs, topology::writesTo),
                 () -> !startedByHost || started);
     }
 
@@ -225,7 +225,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private void replacementChanged() {
-        search.logNote();
+        search.logNotice();
         replacementCheck.update();
         if (restoreWait.isPresent() && restoreWait.get().update() && startCalled.get()) {
             scheduled = false;
@@ -237,7 +237,7 @@ public final class Backups implements Extension, AutoCloseable {
         return queue.tasks();
     }
 
-    private OtherMembers.Answers askMembers() {
+    private NewClusterQuery.Answers askMembers() {
         return topology.otherMembers().ask();
     }
 
@@ -256,10 +256,10 @@ public final class Backups implements Extension, AutoCloseable {
         queue.addType(VerifyTask.TYPE, options, verify);
         queue.addType(VerifyTask.TYPE_OF_ALL, options, verify);
         queue.addType(
-                RehearsalTask.TYPE,
+                TestRestoreTask.TYPE,
                 options,
-                task -> new RehearsalTask(services, task, topology.rehearsal(), scheduler::scheduleRepair).run());
-        queue.addType(GcTask.TYPE, options, task -> new GcTask(services, task, maintenance).run());
+                task -> new TestRestoreTask(services, task, topology.testRestore(), scheduler::scheduleRepair).run());
+        queue.addType(CleanupTask.TYPE, options, task -> new CleanupTask(services, task, maintenance).run());
         queue.addType(DroppedTableService.TYPE, options, droppedTables);
         queue.addType(BackupScheduler.TYPE, options, scheduler);
     }
@@ -270,7 +270,7 @@ public final class Backups implements Extension, AutoCloseable {
         return clearAllowed && refusal.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClearTextGuard(
-                        new NodePredecessors(
+                        new DataOriginFinder(
                                 search,
                                 queue,
                                 services.toolRestores(),
@@ -302,14 +302,14 @@ public final class Backups implements Extension, AutoCloseable {
     public void install(Registrar registrar) {
         sidecarWait.installed();
         BackupMetrics metrics = services.metrics();
-        RestoreOutlook outlook = new RestoreOutlook(this::jobs);
+        RestoreWarningStatus outlook = new RestoreWarningStatus(this::jobs);
         new LibraryRegistrar(registrar)
                 .gate(services.restoreGate().gate())
                 .gate(closedTables.gate())
                 .check(ClosedTablesCheck.NAME, ClosedTablesCheck.OPTIONS, closedTables)
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
-                .check(LatestBackups.CHECK, LatestBackups.OPTIONS, () -> outlook.addTo(latest.check()))
+                .check(LatestBackupOutcomes.CHECK, LatestBackupOutcomes.OPTIONS, () -> outlook.addTo(latest.check()))
                 .check(UpkeepCheck.NAME, UpkeepCheck.OPTIONS, upkeepCheck)
                 .check(ReplacementCheck.NAME, ReplacementCheck.OPTIONS, replacementCheck)
                 .check(BackupSettings.CHECK, BackupSettings.OPTIONS, unusedSettings)
@@ -325,7 +325,7 @@ public final class Backups implements Extension, AutoCloseable {
                         "backup",
                         new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline, Optional.empty()))
                 .statusLine("restore", outlook::line)
-                .statusLine("jobs", () -> UnfinishedJobs.describe(queue))
+                .statusLine("jobs", () -> UnfinishedJobsText.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
         keysCheck.ifPresent(check -> new LibraryRegistrar(registrar).check(KeysCheck.NAME, KeysCheck.OPTIONS, check));
@@ -382,7 +382,7 @@ public final class Backups implements Extension, AutoCloseable {
     /** A cleanup records them, and that of the start may have run before the sidecar's settings were known. */
     private void recordKeepSettings() {
         try {
-            policies.locations().forEach(maintenance::submitGcOnce);
+            policies.locations().forEach(maintenance::submitCleanupOnce);
         } catch (TaskRefusedException | TaskStoreException e) {
             scheduled = false; // The check of the state directory tries it again.
         }
@@ -434,15 +434,15 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     /**
-     * Records the garbage collections of the start and the scheduled jobs. While the state directory is full, the node starts without them.
+     * Records the cleanups of the start and the scheduled jobs. While the state directory is full, the node starts without them.
      * The check of that directory calls this again when it has space.
      */
     private void schedule() {
         try {
-            policies.locations().forEach(maintenance::submitGcOnce);
+            policies.locations().forEach(maintenance::submitCleanupOnce);
             backups.locations().stream()
                     .filter(location -> roots.stream().anyMatch(root -> root.contains(location)))
-                    .forEach(maintenance::submitGcOnce);
+                    .forEach(maintenance::submitCleanupOnce);
             scheduler.updateSchedule();
             deadlines.save();
             scheduled = true;

@@ -4,22 +4,22 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
-import dev.outrigger.backup.internal.base.encryption.TypedRecipients;
+import dev.outrigger.backup.internal.base.encryption.RecipientParser;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.node.JobStores;
-import dev.outrigger.backup.internal.node.SingleNode;
+import dev.outrigger.backup.internal.node.SingleNodeTopology;
 import dev.outrigger.backup.internal.node.Topology;
-import dev.outrigger.backup.internal.node.cluster.ClusterMember;
+import dev.outrigger.backup.internal.node.cluster.ClusterTopology;
 import dev.outrigger.backup.internal.node.cluster.Membership;
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.backup.internal.node.cluster.PeerHttpClient;
-import dev.outrigger.backup.internal.operation.replacement.FoundMarkers;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
@@ -82,7 +82,7 @@ public final class BackupsBuilder {
     final Path stateDirectory;
     Optional<WriterName> writer = Optional.empty();
     final List<Location> roots = new ArrayList<>();
-    final Map<String, HostTask> hostTasks = new LinkedHashMap<>();
+    final Map<String, HostTaskType> hostTasks = new LinkedHashMap<>();
     BackupPolicies policies = new BackupPolicies(List.of());
     private final OperatorPolicy operatorPolicy = new OperatorPolicy();
     final List<Location> onlyRead = new ArrayList<>();
@@ -110,7 +110,7 @@ public final class BackupsBuilder {
     boolean waitForRestore;
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
-    Duration retryFor = Outages.MAX_DURATION;
+    Duration retryFor = OutageTracker.MAX_DURATION;
 
     BackupsBuilder(String nodeId, Product product, BackupSource source, RestoreTarget target, Path state) {
         if (!NODE_ID.matcher(nodeId).matches()) {
@@ -191,7 +191,7 @@ public final class BackupsBuilder {
         settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = TypedValues.flag(word));
         settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keySources.clearAllowed = TypedValues.flag(word));
         settings.ifSet(Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = TypedValues.flag(word));
-        settings.ifSet(Setting.BACKUP_BYTES_PER_SECOND, text -> bytesPerSecond = OperatorRate.parse(text));
+        settings.ifSet(Setting.BACKUP_BYTES_PER_SECOND, text -> bytesPerSecond = OperatorRateLimit.parse(text));
         settings.ifSet(Setting.BACKUP_PARALLEL_SHARDS, text -> parallelShards(Integer.parseInt(text.strip())));
         keySources.add(settings);
         OperatorS3Settings operator = new OperatorS3Settings(settings);
@@ -307,7 +307,7 @@ public final class BackupsBuilder {
      * @throws IllegalArgumentException if an argument has no such key, there are more than 16, or one is malformed
      */
     public BackupsBuilder encryptTo(String... recipients) {
-        keySources.recipients = Optional.of(KeySources.given(TypedRecipients.parse(recipients)));
+        keySources.recipients = Optional.of(KeySources.given(RecipientParser.parse(recipients)));
         return this;
     }
 
@@ -540,10 +540,11 @@ public final class BackupsBuilder {
     /** Chooses between a node on its own and a member of a cluster. */
     Topology.Factory topology() {
         if (placement.isEmpty()) {
-            return (services, latest) -> new SingleNode(services, FoundMarkers.read(source, target, roots));
+            return (services, latest) ->
+                    new SingleNodeTopology(services, ToolRestoreMarkers.read(source, target, roots));
         }
         PeerClient client = peerClient.orElseGet(() -> new PeerHttpClient(peers));
-        return new ClusterMember.Factory(new Membership(
+        return new ClusterTopology.Factory(new Membership(
                 placement.get(),
                 peers,
                 client,
@@ -570,9 +571,9 @@ public final class BackupsBuilder {
      * @throws IllegalArgumentException if the type is malformed, was added before, or is one of the library's own
      */
     public BackupsBuilder task(String type, TaskOptions options, TaskHandler handler) {
-        HostTask task = new HostTask(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
+        HostTaskType task = new HostTaskType(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
         String name = TaskRequest.of(type, "").type(); // validates the type
-        if (HostTask.RESERVED_TYPES.contains(name) || hostTasks.putIfAbsent(name, task) != null) {
+        if (HostTaskType.RESERVED_TYPES.contains(name) || hostTasks.putIfAbsent(name, task) != null) {
             throw new InvalidValueException("task type: '" + type + "'", "one that is not in use");
         }
         return this;
@@ -721,7 +722,7 @@ public final class BackupsBuilder {
         keys = keySources.read();
         RequiredLibraries.check(roots, keys.needJagged());
         BackupsValidation.check(this);
-        OwnDirectories.reserve(this);
+        DirectoryOverlapCheck.reserve(this);
         JobStores jobStores = JobStores.open(stateDirectory, plans, clock.instant());
         try {
             ZstdNativeLibrary.load(stateDirectory);

@@ -1,28 +1,28 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.job.BackupRestoreOrder;
 import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.DamageRecordMigration;
 import dev.outrigger.backup.internal.job.DamageReporter;
-import dev.outrigger.backup.internal.job.JobOrder;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.LegacyDamage;
-import dev.outrigger.backup.internal.job.RestoreGate;
+import dev.outrigger.backup.internal.job.RestoreReadinessGate;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.Topology;
-import dev.outrigger.backup.internal.operation.replacement.FilledTables;
-import dev.outrigger.backup.internal.operation.replacement.OtherMembers;
-import dev.outrigger.backup.internal.operation.replacement.PresentData;
-import dev.outrigger.backup.internal.operation.replacement.Replacement;
+import dev.outrigger.backup.internal.operation.replacement.EmptiedDataDetector;
+import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
+import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Outages;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
@@ -55,16 +55,16 @@ final class JobContexts {
             JobStores jobStores,
             TaskQueue queue,
             Topology.Factory topology,
-            OtherMembers members,
+            NewClusterQuery members,
             Supplier<LibraryNames> names) {
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
-        PresentData data =
-                PresentData.open(settings.stateDirectory, jobStores.replacement(), locations, settings.clock.instant());
+        LineageTracker data = LineageTracker.open(
+                settings.stateDirectory, jobStores.replacement(), locations, settings.clock.instant());
         BackupContext backup = backupContext(settings, names, data);
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
-        LegacyDamage legacyDamage = new LegacyDamage(backup);
+        DamageRecordMigration legacyDamage = new DamageRecordMigration(backup);
         legacyDamage.readHistory(queue);
         Repositories repositories = new Repositories(
                 settings.opener.orElse(stores::open),
@@ -86,7 +86,8 @@ final class JobContexts {
                 new RestorePriority(),
                 backup.knownFiles());
         SharedLineage cluster = new SharedLineage(data, members, settings.placement.map(any -> jobStores.plans()));
-        Replacement replacement = new Replacement(data, cluster, backup, repositories, locations, settings::isOnlyRead);
+        ReplacementService replacement =
+                new ReplacementService(data, cluster, backup, repositories, locations, settings::isOnlyRead);
         return new JobServices(
                 backup,
                 restore,
@@ -94,12 +95,12 @@ final class JobContexts {
                 queue,
                 settings.policies,
                 metrics,
-                new RestoreGate(),
-                new JobOrder(queue, jobStores.plans(), topology::address),
+                new RestoreReadinessGate(),
+                new BackupRestoreOrder(queue, jobStores.plans(), topology::address),
                 replacement,
                 jobStores.toolRestores(),
                 filledTables(settings, locations, data),
-                new Outages(
+                new OutageTracker(
                         backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
                 settings.bytesPerSecond.isPresent(),
                 settings.nanoTime);
@@ -113,7 +114,8 @@ final class JobContexts {
                         .string("location");
     }
 
-    private static FilledTables filledTables(BackupsBuilder settings, Set<Location> locations, PresentData data) {
+    private static EmptiedDataDetector filledTables(
+            BackupsBuilder settings, Set<Location> locations, LineageTracker data) {
         List<Path> reserved = new ArrayList<>(JobStores.directories(settings.stateDirectory));
         for (Location location : locations) {
             if (location instanceof FileLocation file) {
@@ -121,21 +123,21 @@ final class JobContexts {
             }
         }
         // A member gets its data back from the others.
-        return new FilledTables(
+        return new EmptiedDataDetector(
                 data,
                 settings.placement.isEmpty() ? TableLayout.of(settings.source).filesAtStart() : List.of(),
                 reserved);
     }
 
     private static BackupContext backupContext(
-            BackupsBuilder settings, Supplier<LibraryNames> names, Ownership ownership) {
+            BackupsBuilder settings, Supplier<LibraryNames> names, BackupOwnership ownership) {
         return new BackupContext(
                 settings.nodeId,
                 settings.writer(),
                 UUID.randomUUID().toString(),
                 settings.product,
                 settings.source,
-                OperatorRate.throttle(settings.throttle, settings.bytesPerSecond),
+                OperatorRateLimit.throttle(settings.throttle, settings.bytesPerSecond),
                 settings.parallelShards,
                 settings.compression,
                 settings.clock,

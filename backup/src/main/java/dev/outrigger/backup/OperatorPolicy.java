@@ -1,8 +1,8 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
-import dev.outrigger.backup.internal.repository.retention.KeepSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlannedTimes;
 import dev.outrigger.backup.store.Location;
@@ -131,7 +131,7 @@ final class OperatorPolicy {
                         new InvalidValueException("backup-location: none", "the directory or bucket for " + names));
         BackupPolicy code = ofHost.isEmpty() ? BackupPolicy.at(where) : ofHost.get(0);
         BackupPolicy policy = change(code, where);
-        KeepSettings keeping = new KeepSettings(policy, code, KeepSetting.among(given));
+        ForgottenSettingGuard keeping = new ForgottenSettingGuard(policy, code, KeepSetting.among(given));
         try {
             return new BackupPolicies(List.of(policy), paused, Optional.of(keeping));
         } catch (IllegalArgumentException e) {

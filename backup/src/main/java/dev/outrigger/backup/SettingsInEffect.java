@@ -71,7 +71,7 @@ final class SettingsInEffect {
             case BACKUP_LOCATION -> TypedValues.is(text, "none") || isLocation(Location.parse(text));
             case BACKUP_PAUSED -> operatorPolicy(List.of(alone)).paused() == policies.pauseSet();
             case BACKUP_WAIT_FOR_RESTORE -> TypedValues.flag(text) == waitForRestore;
-            case BACKUP_BYTES_PER_SECOND -> OperatorRate.parse(text).equals(bytesPerSecond);
+            case BACKUP_BYTES_PER_SECOND -> OperatorRateLimit.parse(text).equals(bytesPerSecond);
             case BACKUP_PARALLEL_SHARDS -> Integer.parseInt(text.strip()) == parallelShards;
             case ALLOW_UNCONDITIONAL_STORE -> TypedValues.flag(text) == s3.unconditionalAllowed();
             case S3_ENDPOINT, S3_REGION, S3_ENCRYPTION, S3_KMS_KEY, S3_STORAGE_CLASS, S3_IGNORED_LIFECYCLE_RULE ->

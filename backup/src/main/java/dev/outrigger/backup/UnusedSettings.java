@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.repository.context.Safeguards;
+import dev.outrigger.backup.internal.repository.context.JobRestrictions;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the settings that the sidecar was given, and whose values the backups do not use. Reports them as the check
- * {@code backup-settings}, and activates the {@link Safeguards}. Safe for use by many threads.
+ * {@code backup-settings}, and activates the {@link JobRestrictions}. Safe for use by many threads.
  */
 final class UnusedSettings implements HealthCheck {
 
@@ -27,7 +27,7 @@ final class UnusedSettings implements HealthCheck {
             + " If these settings are not wanted, remove them and restart";
 
     private final SettingsInEffect inEffect;
-    private final Safeguards safeguards;
+    private final JobRestrictions safeguards;
     private volatile Set<Setting> unused = Set.of();
 
     /** Asked in each check, since private keys come and go while the node runs. */
@@ -46,11 +46,11 @@ final class UnusedSettings implements HealthCheck {
                 .filter(setting -> inEffect.has(setting, given))
                 .toList();
         used.forEach(values::remove);
-        safeguards.activate(new Safeguards.Active(
+        safeguards.activate(new JobRestrictions.Active(
                 clearRefusal(values),
                 TypedValues.is(values.getOrDefault(Setting.BACKUP_PAUSED, ""), "true"),
                 retentionStop(values.keySet()),
-                Optional.of(new Safeguards.InEffect(
+                Optional.of(new JobRestrictions.InEffect(
                         used.stream().map(BackupSettings::name).collect(Collectors.toSet()),
                         inEffect.locationsMeantBy(given)))));
         unused = Set.copyOf(values.keySet());
@@ -93,7 +93,7 @@ final class UnusedSettings implements HealthCheck {
     }
 
     private String consequences() {
-        Safeguards.Active active = safeguards.active();
+        JobRestrictions.Active active = safeguards.active();
         List<String> stopped = new ArrayList<>();
         if (active.clearRefusal().isPresent()) {
             stopped.add("makes no backups");

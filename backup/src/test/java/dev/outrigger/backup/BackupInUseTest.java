@@ -9,7 +9,7 @@ import static dev.outrigger.backup.TestNode.problem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -68,7 +68,7 @@ class BackupInUseTest {
     private void backUp(String id) {
         assertThat(awaitResponse(node.send(Method.POST, "/backup", backupRequest(id, DEFAULT_RULE))))
                 .startsWith("200 ");
-        collectGarbage();
+        cleanUp();
     }
 
     /** Returns the id. Only a scheduled backup passes a restore of its tables that waits for the store. */
@@ -77,11 +77,11 @@ class BackupInUseTest {
         node.advance(Duration.ofHours(1));
         Awaitility.await().until(() -> node.jobs("backup").size() > before);
         JsonObject job = node.await(node.jobs("backup").get(0).string("id"), "completed");
-        collectGarbage();
+        cleanUp();
         return job.object("result").string("backup_id");
     }
 
-    private void collectGarbage() {
+    private void cleanUp() {
         node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}");
         Awaitility.await()
                 .until(() -> node.jobs("gc").stream()
@@ -132,7 +132,7 @@ class BackupInUseTest {
             node.store().setHook(hang);
             job = jobIdOf(node.post("/restore", backupRequest("good", OVERWRITE + ",\"table_names\":[\"users\"]")));
             hang.awaitRequest();
-            node.advance(StoreWatch.MAX_SILENCE);
+            node.advance(StoreWaitTracker.MAX_SILENCE);
             Outage.awaitWaiting(() -> node.job(job));
             backUpBySchedule();
             newest = backUpBySchedule();
@@ -143,7 +143,7 @@ class BackupInUseTest {
                 .isEqualTo("completed");
         assertThat(node.tables.contents(USERS).orElseThrow()).containsEntry("shards/0/data/c", "gamma");
         assertThat(markers()).isEmpty();
-        collectGarbage();
+        cleanUp();
         assertThat(ids()).containsExactly(newest);
     }
 
@@ -178,7 +178,7 @@ class BackupInUseTest {
         assertThat(marker).hasSize(1);
         node.store().setHook(StoreHooks.failing(Operation.READ, ".tar.zst"));
         node.restart();
-        collectGarbage();
+        cleanUp();
         assertThat(markers()).isEqualTo(marker);
         assertThat(delete()).startsWith("409 ");
 
@@ -243,7 +243,7 @@ class BackupInUseTest {
     @Test
     void theAgeOfARestoreIsThatByTheClockOfTheStore() throws Exception {
         addRestoreOfANodeWithAWrongClock("01234567-89ab-cdef-0123-456789abcdef", node.clock.instant());
-        collectGarbage();
+        cleanUp();
         assertThat(MetricsText.of(node)).contains("outrigger_backup_oldest_restore_seconds 0");
     }
 
@@ -251,7 +251,7 @@ class BackupInUseTest {
     void anOperatorForgetsTheRestoreOfANodeThatIsGone() throws Exception {
         String id = "01234567-89ab-cdef-0123-456789abcdef";
         addRestoreOfANodeWithAWrongClock(id, node.clock.instant().minus(Duration.ofDays(2)));
-        collectGarbage();
+        cleanUp();
         assertThat(MetricsText.of(node)).contains("outrigger_backup_oldest_restore_seconds 172800");
         assertThat(delete()).startsWith("409 ");
         String route = "/backups/good/restores/" + id + AT_LOCATION;

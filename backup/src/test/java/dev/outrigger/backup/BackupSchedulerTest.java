@@ -300,9 +300,9 @@ class BackupSchedulerTest {
         awaitBackups(2);
         assertThat(node.jobs("scrub").get(0).object("result").longValue("missing"))
                 .isEqualTo(1);
-        awaitScrub(2);
+        awaitVerifyAll(2);
         restart(policy);
-        awaitScrub(3);
+        awaitVerifyAll(3);
 
         assertThat(ids()).hasSize(2).contains("b1");
         assertThat(pendingJobs()).hasSize(2);
@@ -318,7 +318,7 @@ class BackupSchedulerTest {
         start(BackupPolicy.at(TEST_LOCATION).verifyEvery(DAY));
         assertThat(node.backUp("b1")).startsWith("200 ");
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
-        awaitScrub(1);
+        awaitVerifyAll(1);
 
         assertThat(node.get("/backups?location=" + TEST_LOCATION)).contains("\"status\":\"damaged\"");
         assertThat(ids()).containsExactly("b1");
@@ -329,7 +329,7 @@ class BackupSchedulerTest {
         start(BackupPolicy.at(TEST_LOCATION).verifyEvery(DAY));
         assertThat(node.backUp("b1")).startsWith("200 ");
         node.store().delete(new ObjectName("shard-0-users-b1.tar.zst"));
-        awaitScrub(1);
+        awaitVerifyAll(1);
         assertThat(MetricsText.of(node)).contains("outrigger_backup_shards{state=\"missing\"} 1");
 
         try (TestNode other = new TestNode(
@@ -338,11 +338,11 @@ class BackupSchedulerTest {
             String deletion = other.delete("/backups/b1?last=true&location=" + TEST_LOCATION);
             other.await(jobIdOf(deletion), "completed");
         }
-        awaitScrub(2);
+        awaitVerifyAll(2);
         assertThat(MetricsText.of(node)).contains("outrigger_backup_shards{state=\"missing\"} 0");
     }
 
-    private void awaitScrub(int number) {
+    private void awaitVerifyAll(int number) {
         node.advance(DAY);
         Awaitility.await().until(() -> node.jobs("scrub").size() == number);
         awaitIdle();

@@ -205,8 +205,8 @@ class BucketBackupsTest {
                     .doesNotContain("orders");
         }
         assertThat(at.node.tables.contents()).isEqualTo(before);
-        String rehearsal = TestNode.jobIdOf(at.post("/backups/b1/prove", "{\"location\":\"" + ROOT + "\"}"));
-        assertThat(at.node.await(rehearsal, "failed").string("last_error")).contains("has archived", "and 2 more");
+        String testRestore = TestNode.jobIdOf(at.post("/backups/b1/prove", "{\"location\":\"" + ROOT + "\"}"));
+        assertThat(at.node.await(testRestore, "failed").string("last_error")).contains("has archived", "and 2 more");
 
         s3.setHeader(archives, "x-amz-restore", "ongoing-request=\"false\"");
         assertThat(at.restore("b1", "")).startsWith("202");
@@ -222,11 +222,11 @@ class BucketBackupsTest {
 
         at.node.clock.advance(Duration.ofHours(2));
         at.run(Method.POST, "/gc?dry_run=true"); // Makes the queue look at the clock.
-        String scrub = await().until(() -> at.node.jobs("scrub"), jobs -> !jobs.isEmpty())
+        String verifyAll = await().until(() -> at.node.jobs("scrub"), jobs -> !jobs.isEmpty())
                 .get(0)
                 .string("id");
 
-        JsonObject result = at.node.await(scrub, "completed").object("result");
+        JsonObject result = at.node.await(verifyAll, "completed").object("result");
         assertThat(at.node.get("/backups?location=" + ROOT)).contains("\"error\":\"The store has archived");
         assertThat(result.longValue("backups")).isOne();
         assertThat(result.objects("damaged")).isEmpty();

@@ -5,7 +5,7 @@ import static dev.outrigger.backup.TestNode.json;
 import static dev.outrigger.backup.TestNode.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -65,7 +65,7 @@ class ChangedFileReportTest {
                         Location.parse(TEST_LOCATION),
                         node.store().newClient(),
                         ManifestSigner.NONE,
-                        Encryption.of(recipients, Identities.NONE))
+                        EncryptionKeys.of(recipients, Identities.NONE))
                 .changes()
                 .add(
                         new ChangedFiles(

@@ -9,9 +9,9 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.job.GcTask;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -78,7 +78,7 @@ class CleanupRequestsTest {
             @Override
             public void before(Operation operation, String name) {
                 if (Stream.of(new Throwable().getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().equals(GcTask.class.getName()))) {
+                        .anyMatch(frame -> frame.getClassName().equals(CleanupTask.class.getName()))) {
                     requests.add(new Request(operation, name));
                 }
             }
@@ -115,7 +115,7 @@ class CleanupRequestsTest {
                     .replace(
                             new ObjectName(id + MANIFEST),
                             ManifestSigner.NONE.codec().encode(tombstone));
-            node.store().pieces().replace(new SeriesFile.Member(new SeriesId(series), id).file(), new byte[0]);
+            node.store().pieces().replace(new SeriesMarkName.Member(new SeriesId(series), id).file(), new byte[0]);
         }
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -37,7 +37,7 @@ class ClusterOtherLocationTest {
             Repositories.StoreOpener usual = builder.opener.orElseThrow();
             return settings.apply(builder)
                     .opener(location -> location.toString().equals(TwoLocations.UP) ? other : usual.open(location))
-                    .retryFor(Outages.MAX_DURATION);
+                    .retryFor(OutageTracker.MAX_DURATION);
         });
         n1 = cluster.node("n1");
     }

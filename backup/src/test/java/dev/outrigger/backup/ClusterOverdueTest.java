@@ -70,7 +70,7 @@ class ClusterOverdueTest {
         String claim =
                 "{\"last_begun_at\":\"2026-11-23T12:00:00.000Z\",\"member\":\"n4\",\"task\":\"t\",\"left_out\":false"
                         + moreFields + "}";
-        for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.BACKUP, ScheduledJob.Kind.SCRUB)) {
+        for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.BACKUP, ScheduledJob.Kind.VERIFY_ALL)) {
             RestoreId name = StoredClaim.nameOf(new ScheduledJob(kind, Location.parse(TestCluster.TEST_LOCATION)));
             cluster.plans.write(name, PlanStore.ABSENT, claim.getBytes(UTF_8));
         }

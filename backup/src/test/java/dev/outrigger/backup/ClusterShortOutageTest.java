@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.internal.node.cluster.ShardTask;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.LogCapture;
@@ -38,7 +38,7 @@ class ClusterShortOutageTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new TestCluster(directory, builder -> builder.retryFor(Outages.MAX_DURATION));
+        cluster = new TestCluster(directory, builder -> builder.retryFor(OutageTracker.MAX_DURATION));
         n1 = cluster.node("n1");
         n2 = cluster.node("n2");
     }
@@ -150,13 +150,13 @@ class ClusterShortOutageTest {
     @Test
     void aTestRestoreWaitsForAMember() {
         n1.post("/backup", backupRequest("b1"));
-        cluster.nodes.values().forEach(node -> node.tables.allowRehearsals());
+        cluster.nodes.values().forEach(node -> node.tables.allowTestRestores());
         Outage outage = outage(n2, Operation.READ);
         String job = waitingJob("/backups/b1/prove", "{\"location\":\"" + TestNode.TEST_LOCATION + "\"}");
         outage.end();
 
         assertThat(complete(job).longValue("waits")).isZero();
-        assertThat(n2.jobs(ShardTask.REHEARSAL_TYPE)).hasSize(1);
+        assertThat(n2.jobs(ShardTask.TEST_RESTORE_TYPE)).hasSize(1);
     }
 
     @Test

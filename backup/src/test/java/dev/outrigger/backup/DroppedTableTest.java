@@ -59,10 +59,10 @@ class DroppedTableTest {
     private void backUp(String id) {
         assertThat(awaitResponse(node.send(Method.POST, "/backup", backupRequest(id, "\"rule\":\"default\""))))
                 .startsWith("200 ");
-        collectGarbage();
+        cleanUp();
     }
 
-    private void collectGarbage() {
+    private void cleanUp() {
         node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}");
         awaitEnd("gc");
     }
@@ -113,9 +113,9 @@ class DroppedTableTest {
         assertThat(declare("orders", "")).isEqualTo(DECLARED);
         assertThat(declare("orders", "&writer=node-1")).as("again").isEqualTo(DECLARED);
         assertThat(declarations()).singleElement().asString().startsWith("node-1~dropped~orders~");
-        collectGarbage();
+        cleanUp();
         assertThat(ids()).containsExactly("later-2");
-        collectGarbage();
+        cleanUp();
         assertThat(declarations()).as("when no copy is left").isEmpty();
     }
 
@@ -129,7 +129,7 @@ class DroppedTableTest {
                         404,
                         "Table 'orders' is not marked as dropped for the writer 'node-1' at " + TEST_LOCATION
                                 + ", so there is nothing to undo. Check the name, the writer and the location."));
-        collectGarbage();
+        cleanUp();
         assertThat(ids()).containsExactly("full", "later-2");
     }
 
@@ -186,7 +186,7 @@ class DroppedTableTest {
     void theHostSaysThatATableWasDropped() {
         node.backups.tableDropped(ORDERS);
         awaitEnd("dropped-table");
-        collectGarbage();
+        cleanUp();
         assertThat(ids()).containsExactly("later-2");
     }
 
@@ -203,7 +203,7 @@ class DroppedTableTest {
         assertThat(declarations()).isEmpty();
         node.advance(Duration.ofMinutes(1));
         awaitEnd("dropped-table");
-        collectGarbage();
+        cleanUp();
         assertThat(ids()).containsExactly("later-2");
     }
 

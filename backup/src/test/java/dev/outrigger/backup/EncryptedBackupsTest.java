@@ -18,7 +18,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import com.github.luben.zstd.ZstdInputStream;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.operation.verify.Verification;
+import dev.outrigger.backup.internal.operation.verify.BackupReader;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableDescription;
@@ -68,7 +68,7 @@ class EncryptedBackupsTest {
     @BeforeEach
     void open() throws IOException {
         node = new TestNode(directory);
-        node.tables.allowRehearsals();
+        node.tables.allowTestRestores();
     }
 
     @AfterEach
@@ -309,7 +309,7 @@ class EncryptedBackupsTest {
         node.tables.put("users", Map.of("0/data/c", "newer"));
         Map<String, String> live = data();
         Map<String, byte[]> intact = files();
-        Verification withoutKey = new Verification(
+        BackupReader withoutKey = new BackupReader(
                 TestRepository.repository(node.store().newClient()), JobControl.NONE, Throttle.NONE, 1);
 
         for (int round = 0; round < 200; round++) {

@@ -36,7 +36,7 @@ class EncryptedClusterTest {
     private TestCluster.Node start(UnaryOperator<BackupsBuilder> others, UnaryOperator<BackupsBuilder> third)
             throws IOException {
         cluster = new TestCluster(directory, builder -> (builder.nodeId.equals("n3") ? third : others).apply(builder));
-        cluster.nodes.values().forEach(node -> node.tables.allowRehearsals());
+        cluster.nodes.values().forEach(node -> node.tables.allowTestRestores());
         return cluster.node("n1");
     }
 

@@ -65,7 +65,7 @@ class ForeignBackupsTest {
         host.eventually(() -> assertThat(waits()).isFalse());
     }
 
-    private void awaitNote(String... parts) {
+    private void awaitNotice(String... parts) {
         host.eventually(() -> assertThat(host.note()).contains(parts));
     }
 
@@ -111,7 +111,7 @@ class ForeignBackupsTest {
         host.backUp("empty-2");
 
         assertThat(host.kept()).contains("real");
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
         assertThat(waits()).isTrue();
 
         host.close();
@@ -134,7 +134,7 @@ class ForeignBackupsTest {
         host.restart();
 
         assertThat(waits()).isTrue();
-        awaitNote("restore its backup real (", "with an empty data directory");
+        awaitNotice("restore its backup real (", "with an empty data directory");
         host.backUp("empty");
         assertThat(host.kept()).contains("real");
 
@@ -178,7 +178,7 @@ class ForeignBackupsTest {
         host.backUp("stale-2");
 
         assertThat(host.kept()).containsExactly("stale-2", "later");
-        awaitNote(OTHER_DATA, "restore its backup later (");
+        awaitNotice(OTHER_DATA, "restore its backup later (");
         assertThat(waits()).isFalse();
 
         host.restore("later", "");
@@ -192,7 +192,7 @@ class ForeignBackupsTest {
         backUpOnACopy(builder -> builder);
 
         host.restart();
-        awaitNote(OTHER_DATA, "give it another writer name");
+        awaitNotice(OTHER_DATA, "give it another writer name");
         assertThat(waits()).isFalse();
         assertThat(host.kept()).containsOnly("copy", "original");
 
@@ -235,7 +235,7 @@ class ForeignBackupsTest {
         host.loseTheDisk();
         host.start();
 
-        awaitNote("restore its backup real (made ", ") or empty (may be empty, made ");
+        awaitNotice("restore its backup real (made ", ") or empty (may be empty, made ");
     }
 
     @Test
@@ -246,7 +246,7 @@ class ForeignBackupsTest {
 
         host.restore("users", "");
         assertThat(waits()).isTrue();
-        awaitNote("restore its backup real (", " and then users (");
+        awaitNotice("restore its backup real (", " and then users (");
 
         host.restore("real", ",\"table_names\":[\"orders\"]");
         assertThat(waits()).isFalse();
@@ -286,7 +286,7 @@ class ForeignBackupsTest {
         host.start();
 
         operator.run("/restore", operator.restoreRequest("users"));
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
         assertThat(waits()).isTrue();
 
         host.restore("real", ",\"table_names\":[\"orders\"]");
@@ -352,7 +352,7 @@ class ForeignBackupsTest {
 
         host.start();
 
-        awaitNote("restore its backup far (");
+        awaitNotice("restore its backup far (");
     }
 
     @Test
@@ -380,7 +380,7 @@ class ForeignBackupsTest {
         node.clock.jump(Duration.ofDays(-30));
         host.start();
 
-        awaitNote("If node-1 has lost its tables");
+        awaitNotice("If node-1 has lost its tables");
         assertThat(waits()).isTrue();
 
         host.restore("real", "");

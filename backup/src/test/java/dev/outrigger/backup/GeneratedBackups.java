@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -99,7 +99,7 @@ final class GeneratedBackups {
     }
 
     private ObjectName indexEntry(int sequence) {
-        return new IndexEntry(writer, sequence, id(sequence)).file();
+        return new WriterIndexEntry(writer, sequence, id(sequence)).file();
     }
 
     /** Returns a store that lists and reads the backups. While there is none, another store answers instead. */

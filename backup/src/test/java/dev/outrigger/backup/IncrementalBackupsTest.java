@@ -68,7 +68,7 @@ class IncrementalBackupsTest {
     @BeforeEach
     void open() throws IOException {
         node = new TestNode(directory);
-        node.tables.allowRehearsals();
+        node.tables.allowTestRestores();
         node.tables.put("users", Map.of("0/large", LARGE, "0/small", "first"));
     }
 

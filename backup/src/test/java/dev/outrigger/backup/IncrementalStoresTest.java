@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.RunId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
@@ -198,11 +198,11 @@ class IncrementalStoresTest {
                 builder -> builder.policy(
                         BackupPolicy.at(TestCluster.TEST_LOCATION).incremental(5)))) {
             for (TestCluster.Node node : cluster.nodes.values()) {
-                node.tables.allowRehearsals();
+                node.tables.allowTestRestores();
                 node.tables.put(TestCluster.UPPER, TableDescription.NONE, Map.of("2/c", node.name.repeat(600_000)));
             }
             TestCluster.Node first = cluster.node("n1");
-            List<List<RunId>> runs = new ArrayList<>();
+            List<List<PieceGroupId>> runs = new ArrayList<>();
             for (String leader : List.of("n3", "n2", "n3")) {
                 cluster.leaders.put(2, leader);
                 String id = "b" + runs.size();
@@ -250,7 +250,7 @@ class IncrementalStoresTest {
                 @Override
                 public void after(MemoryStore.Operation operation, String name) throws IOException {
                     if (operation == MemoryStore.Operation.COMMIT && name.endsWith(".pieces")) {
-                        cluster.sharedStore.pieces().replace(new SeriesFile.DamageMark(series).file(), new byte[0]);
+                        cluster.sharedStore.pieces().replace(new SeriesMarkName.DamageMark(series).file(), new byte[0]);
                     }
                 }
             });

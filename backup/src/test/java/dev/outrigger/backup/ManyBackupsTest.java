@@ -16,8 +16,8 @@ import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
@@ -96,7 +96,7 @@ class ManyBackupsTest {
         write(location, names.manifest(), new ManifestCodec(ManifestSigner.NONE).encode(manifest));
         write(location, metadata.name(), new byte[0]);
         write(location, archive.name(), new byte[0]);
-        write(location, new IndexEntry(writer, sequence, id).file(), new byte[0]);
+        write(location, new WriterIndexEntry(writer, sequence, id).file(), new byte[0]);
     }
 
     private static BackupFile file(ObjectName name) {

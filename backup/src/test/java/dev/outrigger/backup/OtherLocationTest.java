@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.job.queue.TaskCodec;
-import dev.outrigger.backup.internal.repository.context.Outages;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class OtherLocationTest extends TwoLocations {
         hang(DOWN, hang);
         String job = submit(type, DOWN);
         hang.awaitRequest();
-        node.advance(StoreWatch.MAX_SILENCE);
+        node.advance(StoreWaitTracker.MAX_SILENCE);
         Outage.awaitWaiting(() -> node.job(job));
         return job;
     }
@@ -109,7 +109,7 @@ class OtherLocationTest extends TwoLocations {
             Hang hang = hang(DOWN + i, Hang.at(Operation.LIST, ""));
             submit("gc", DOWN + i);
             hang.awaitRequest();
-            node.clock.advance(StoreWatch.MAX_SILENCE);
+            node.clock.advance(StoreWaitTracker.MAX_SILENCE);
         }
 
         assertCompletesInPlace(submit("gc", UP));
@@ -188,7 +188,7 @@ class OtherLocationTest extends TwoLocations {
     @Test
     void aPendingBackupGivesUpItsSnapshotsForOneThatCanRun() throws IOException {
         String first = refused("backup", new Outage(Operation.CREATE, "shard-"));
-        node.clock.advance(Outages.MAX_DURATION);
+        node.clock.advance(OutageTracker.MAX_DURATION);
         node.await(first, "pending");
         assertThat(node.tables.leftovers()).isNotEmpty();
         node.tables.usableBytes(1);
@@ -220,7 +220,7 @@ class OtherLocationTest extends TwoLocations {
         String second = submit("restore", UP);
         node.tables.usableBytes(1);
 
-        node.advance(StoreWatch.MAX_SILENCE);
+        node.advance(StoreWaitTracker.MAX_SILENCE);
 
         awaitQueued(second);
         node.tables.usableBytes(freeAfterwards);

@@ -4,7 +4,7 @@ import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
@@ -82,13 +82,13 @@ class OutageCostTest {
                 Optional.of(FakeS3.Answer.error(503, "ServiceUnavailable")).filter(any -> isDown);
         root = store.equals("bucket") ? "s3://backups/kv" : fileUrl(Files.createDirectory(directory.resolve("disk")));
         at = new NodeAtRealStore(directory, root, builder -> {
-            builder.retryFor(Outages.MAX_DURATION)
+            builder.retryFor(OutageTracker.MAX_DURATION)
                     .parallelShards(1)
                     .s3(s3.settings().build())
                     .throttle(this::count);
             return incremental ? builder.policy(BackupPolicy.at(root).incremental(5)) : builder;
         });
-        at.node.tables.allowRehearsals();
+        at.node.tables.allowTestRestores();
         for (TableName table : at.node.tables.tables()) {
             at.node.tables.remove(table);
         }

@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
@@ -34,7 +34,7 @@ class RecordedDamageTest {
                                 .incremental(5)
                                 .backupEvery(Duration.ofDays(1), Duration.ZERO)))
                 .start();
-        node.tables.allowRehearsals();
+        node.tables.allowTestRestores();
         node.tables.put("users", Map.of("0/large", Operator.LARGE));
         operator = new Operator(node, TEST_LOCATION);
         operator.backUp("b1", "b2");
@@ -48,8 +48,8 @@ class RecordedDamageTest {
 
     private List<String> damagedResults() throws IOException {
         return node.store().list("", "", 1_000).stream()
-                .flatMap(object -> VerificationName.of(object.name()).stream())
-                .filter(name -> name.outcome() == VerificationName.Outcome.DAMAGED)
+                .flatMap(object -> VerificationRecordName.of(object.name()).stream())
+                .filter(name -> name.outcome() == VerificationRecordName.Outcome.DAMAGED)
                 .map(name -> name.id().value())
                 .toList();
     }
@@ -130,7 +130,7 @@ class RecordedDamageTest {
     }
 
     @Test
-    void aRehearsalRecordsDamagedMetadata() throws Exception {
+    void aTestRestoreRecordsDamagedMetadata() throws Exception {
         node.store().replace(PlainNames.find(node.store(), "users-b2-metadata.json"), new byte[1]);
 
         operator.run("/backups/b2/prove");

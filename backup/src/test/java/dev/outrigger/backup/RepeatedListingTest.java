@@ -14,8 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
@@ -143,7 +143,7 @@ class RepeatedListingTest {
 
         assertThat(node.delete("/backups/" + id(1) + AT)).startsWith("409 ");
         node.await(jobIdOf(node.delete("/backups" + AT + "&writer=node-1&own=true")), "completed");
-        collectGarbage("");
+        cleanUp("");
         assertThat(node.get("/backups/" + id(1) + AT)).startsWith("200 ");
     }
 
@@ -157,7 +157,7 @@ class RepeatedListingTest {
         other.replace(archive, new byte[0]);
         assertThat(listed()).as("the cache is wrong").isEmpty();
 
-        collectGarbage("");
+        cleanUp("");
         assertThat(other.stat(archive)).isPresent();
     }
 
@@ -168,8 +168,8 @@ class RepeatedListingTest {
         foreign.write(other, 1, DELETED);
         assertThat(listed()).isEmpty();
         foreign.write(other, 2, DELETED);
-        collectGarbage("?dry_run=true");
-        collectGarbage("");
+        cleanUp("?dry_run=true");
+        cleanUp("");
         assertThat(List.of(text(1), text(2))).allMatch(text -> text.contains("\"signature\""));
     }
 
@@ -179,11 +179,11 @@ class RepeatedListingTest {
 
     private void addResult(int sequence, Outcome outcome) throws IOException {
         other.replace(
-                new VerificationName(id(sequence), outcome, TestLocation.START, "0123456789abcdef").file(),
+                new VerificationRecordName(id(sequence), outcome, TestLocation.START, "0123456789abcdef").file(),
                 new byte[0]);
     }
 
-    private void collectGarbage(String query) {
+    private void cleanUp(String query) {
         node.await(jobIdOf(node.post("/gc" + query, "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
     }
 

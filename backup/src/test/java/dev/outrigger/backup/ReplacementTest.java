@@ -82,10 +82,10 @@ class ReplacementTest {
             assertThat(awaitResponse(node.send(Method.POST, "/backup", backupRequest(id, "\"rule\":\"default\""))))
                     .startsWith("200 ");
         }
-        collectGarbage();
+        cleanUp();
     }
 
-    private void collectGarbage() {
+    private void cleanUp() {
         node.await(jobIdOf(node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
     }
 
@@ -96,7 +96,7 @@ class ReplacementTest {
     }
 
     private List<String> ids() {
-        collectGarbage();
+        cleanUp();
         return json(node.get("/backups" + AT_LOCATION)).objects("backups").stream()
                 .map(backup -> backup.string("backup_id"))
                 .toList();
@@ -122,7 +122,7 @@ class ReplacementTest {
                 });
     }
 
-    private void awaitNote(String part) {
+    private void awaitNotice(String part) {
         search(() -> assertThat(note()).contains(part));
     }
 
@@ -144,7 +144,7 @@ class ReplacementTest {
                 .startsWith("409 ")
                 .contains("last=true");
 
-        awaitNote("If node-1 has lost its tables, restore its backup real (");
+        awaitNotice("If node-1 has lost its tables, restore its backup real (");
         assertThat(note()).containsPattern("\\(made [0-9-]+ [0-9:]+ UTC, \\d+ tables?, [0-9.]+ k?B, at ");
         assertThat(note()).contains("dismiss this notice with DELETE /api/v1/replacement.");
         JsonObject overview = json(node.get("/backups"));
@@ -186,12 +186,12 @@ class ReplacementTest {
     void onlyARestoreOfAllOlderTablesEndsTheNote() throws Exception {
         loseTheDisk();
         backUp("empty");
-        awaitNote("real");
+        awaitNotice("real");
         restore("empty", "");
         restore("real", ",\"rename\":{\"orders\":\"o\",\"users\":\"u\"}");
         restore("real", ",\"table_names\":[\"users\"]");
         node.restart();
-        awaitNote("real");
+        awaitNotice("real");
         assertThat(ids()).contains("real");
 
         restore("real", ",\"table_names\":[\"orders\"]");
@@ -203,7 +203,7 @@ class ReplacementTest {
         node.clock.advance(Duration.ofSeconds(1));
         awaitResponse(node.send(Method.POST, "/backup", backupRequest("users", "\"table_names\":[\"users\"]")));
         loseTheDisk();
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
         assertThat(note()).contains(") and then users (", "1 table,");
         restore("users", "");
         assertThat(note()).contains("restore its backup real (");
@@ -215,7 +215,7 @@ class ReplacementTest {
     void anOperatorDismissesTheNote() throws Exception {
         loseTheDisk();
         backUp("new");
-        awaitNote("real");
+        awaitNotice("real");
         assertThat(node.delete("/replacement")).isEqualTo("204 ");
         assertThat(node.get("/backups")).doesNotContain("replacement");
         assertThat(node.restart().get("/replacement")).contains("\"state\":null");
@@ -230,7 +230,7 @@ class ReplacementTest {
         backUp("other");
         settings = ReplacementTest::keepOne;
         loseTheDisk();
-        awaitNote("If this node replaces node-2, restore its backup other (");
+        awaitNotice("If this node replaces node-2, restore its backup other (");
         restore("other", "");
 
         assertThat(note()).contains("its present data has not made", "restore its backup real (");
@@ -253,11 +253,11 @@ class ReplacementTest {
         mounted = true;
         if (restart) {
             node.restart();
-            awaitNote("restore its backup real (");
+            awaitNotice("restore its backup real (");
         }
         backUp("empty-1", "empty-2");
         assertThat(ids()).containsExactly("empty-2", "real");
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
     }
 
     @Test
@@ -268,7 +268,7 @@ class ReplacementTest {
         }
         settings = builder -> keepOne(builder).writer("node-2");
         loseTheDisk();
-        awaitNote("If this node replaces node-1, restore its backup real (");
+        awaitNotice("If this node replaces node-1, restore its backup real (");
         assertThat(note()).contains(" or empty-6 (");
     }
 
@@ -292,7 +292,7 @@ class ReplacementTest {
         loseTheDisk();
         backUp("empty-2", "empty-3");
         assertThat(ids()).containsExactly("empty-3", "empty-1", "real");
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
         assertThat(note()).contains(") or empty-1 (");
 
         restore("empty-1", "");
@@ -308,13 +308,13 @@ class ReplacementTest {
         settings = builder -> keepOne(builder).writer("node-2");
         loseTheDisk();
         backUp("empty");
-        awaitNote("If this node replaces node-1, restore its backup newer (");
+        awaitNotice("If this node replaces node-1, restore its backup newer (");
         assertThat(note()).doesNotContain("node-2");
 
         node.store().delete(new ObjectName("shard-0-users-newer.tar.zst"));
         node.await(
                 jobIdOf(node.post("/backups/newer/verify", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
-        awaitNote("If this node replaces node-1, restore its backup real (");
+        awaitNotice("If this node replaces node-1, restore its backup real (");
         restore("real", "");
         assertThat(note()).isEmpty();
     }
@@ -323,10 +323,10 @@ class ReplacementTest {
     void backupsWithAnotherSigningKeyAreNamedOnceTheKeyIsBack() throws Exception {
         settings = builder -> keepOne(builder).signingKey(new byte[16]);
         loseTheDisk();
-        awaitNote("Backups that this node cannot read: 1. Give it the signing key");
+        awaitNotice("Backups that this node cannot read: 1. Give it the signing key");
         settings = ReplacementTest::keepOne;
         node.restart();
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
     }
 
     @Test
@@ -352,7 +352,7 @@ class ReplacementTest {
         node.restart();
         backUp("empty-2", "empty-3");
         assertThat(ids()).containsExactly("empty-3", "empty-1", "real");
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
     }
 
     @Test
@@ -370,7 +370,7 @@ class ReplacementTest {
     void noBackupBeginsWithoutTheHoldButTheNoteComes() throws Exception {
         node.store().setHook(StoreHooks.failing(MemoryStore.Operation.REPLACE, "~hold~000000000001"));
         loseTheDisk();
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
         String job = jobIdOf(awaitResponse(node.send(Method.POST, "/backup?wait=0", backupRequest("empty"))));
         Awaitility.await()
                 .until(() -> node.job(job).optionalString("last_error").isPresent());
@@ -381,7 +381,7 @@ class ReplacementTest {
     void aLocationThatHangsDelaysNeitherTheOthersNorTheClose() throws Exception {
         loseTheDisk();
         node.store("s3://bucket").setHook(StoreHooks.blocking(MemoryStore.Operation.LIST, "", new CountDownLatch(1)));
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
         node.close();
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(thread -> thread.getName().equals("outrigger-backup-search"));
@@ -398,7 +398,7 @@ class ReplacementTest {
         Files.writeString(directory.resolve("ops/replacement.json"), state);
         node.store().putIfAbsent(new ObjectName("node-1~hold~000000000001"), new byte[0]);
         node.start();
-        awaitNote("restore its backup real (");
+        awaitNotice("restore its backup real (");
         assertThat(node.get("/replacement")).endsWith("\"state\":" + state + "}");
     }
 

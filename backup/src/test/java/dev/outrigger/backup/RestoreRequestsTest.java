@@ -42,7 +42,7 @@ class RestoreRequestsTest {
         try (TestNode node = new TestNode(
                 directory, builder -> builder.parallelShards(2).policy(incremental ? policy.incremental(5) : policy))) {
             fill(node.tables, tables, shards);
-            node.tables.allowRehearsals();
+            node.tables.allowTestRestores();
             node.start().post("/backup", backupRequest("b1", "\"rule\":\"default\""));
             awaitJobs(node::get);
             int files = tables + tables * shards;

@@ -80,10 +80,10 @@ class RetentionHistoryTest {
         String fields = more.length == 0 ? "" : "," + String.join(",", more);
         String body = "{\"backup_id\":\"" + id + "\",\"location\":\"" + location + "\"" + fields + "}";
         assertThat(awaitResponse(node.send(Method.POST, "/backup", body))).startsWith("200 ");
-        collectGarbage(node);
+        cleanUp(node);
     }
 
-    private void collectGarbage(TestNode node) {
+    private void cleanUp(TestNode node) {
         String job = jobIdOf(node.post("/gc", "{\"location\":\"" + location + "\"}"));
         node.await(job, "completed");
         Awaitility.await()
@@ -120,7 +120,7 @@ class RetentionHistoryTest {
             backUp(node, day, DEFAULT_RULE);
             Files.setLastModifiedTime(backups.resolve(TestLocation.manifestName(day)), FileTime.from(copied));
         }
-        collectGarbage(node);
+        cleanUp(node);
         assertThat(json(node.get("/backups?location=" + location)).objects("backups"))
                 .extracting(backup -> backup.string("backup_id") + " " + backup.string("retention"))
                 .containsExactly("2030-12-01 stays: monthly: 2030-12", "2030-11-30 stays: monthly: 2030-11");
@@ -179,7 +179,7 @@ class RetentionHistoryTest {
         backUp(one, "one-1", DEFAULT_RULE);
         backUp(other, "other-1", DEFAULT_RULE);
         backUp(other, "other-2", DEFAULT_RULE);
-        collectGarbage(one);
+        cleanUp(one);
         assertThat(ids()).containsExactly("one-1", "other-2");
         backUp(one, "one-2", DEFAULT_RULE);
         assertThat(ids()).containsExactly("one-2", "other-2");
@@ -211,7 +211,7 @@ class RetentionHistoryTest {
                 .satisfies(expired -> assertThat(expired.string("backup_id") + " " + expired.string("rule"))
                         .isEqualTo("b1 default"));
         assertThat(ids()).containsExactly("b1", "b2");
-        collectGarbage(node);
+        cleanUp(node);
         assertThat(ids()).containsExactly("b2");
     }
 
@@ -280,7 +280,7 @@ class RetentionHistoryTest {
         Files.setLastModifiedTime(
                 backups.resolve("b1-cluster-metadata.json"),
                 FileTime.from(Instant.now().minus(week.plusMinutes(1))));
-        collectGarbage(node);
+        cleanUp(node);
         assertThat(ids()).containsExactly("b2", "b3");
     }
 
@@ -295,7 +295,7 @@ class RetentionHistoryTest {
         backUp(node, "b3", DEFAULT_RULE);
         assertThat(ids()).containsExactly("b1", "b2", "b3");
         Files.write(manifest, content);
-        collectGarbage(node);
+        cleanUp(node);
         assertThat(ids()).containsExactly("b3");
     }
 
@@ -308,7 +308,7 @@ class RetentionHistoryTest {
         for (String id : List.of("b1", "b3")) {
             node.await(jobIdOf(node.delete("/backups/" + id + "?last=true&location=" + location)), "completed");
         }
-        collectGarbage(node);
+        cleanUp(node);
         assertThat(indexEntries()).containsExactly("n1~000000000002~b2.index", "n1~000000000003~b3.index");
         backUp(node, "b4");
         assertThat(indexEntries()).containsExactly("n1~000000000002~b2.index", "n1~000000000004~b4.index");

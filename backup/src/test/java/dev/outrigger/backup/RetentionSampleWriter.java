@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -61,7 +61,7 @@ final class RetentionSampleWriter {
         save(root.resolve("changed-encrypted"), host -> changeRecord(host, true));
         save(root.resolve("deleted"), RetentionSampleWriter::deletions);
         save(root.resolve("pieces"), host -> pieces(host, root.resolve("pieces")));
-        save(root.resolve("scrub"), RetentionSampleWriter::scrub);
+        save(root.resolve("scrub"), RetentionSampleWriter::verifyAll);
     }
 
     private static void save(Path directory, Story story) throws Exception {
@@ -112,7 +112,7 @@ final class RetentionSampleWriter {
                         Location.parse(TEST_LOCATION),
                         host.node.store().newClient(),
                         ManifestSigner.NONE,
-                        Encryption.of(recipients, Identities.NONE))
+                        EncryptionKeys.of(recipients, Identities.NONE))
                 .changes()
                 .add(
                         new ChangedFiles(
@@ -200,7 +200,7 @@ final class RetentionSampleWriter {
                 .opener(location -> host.node.store(location.toString())));
     }
 
-    private static void scrub(ConfiguredNode host) throws Exception {
+    private static void verifyAll(ConfiguredNode host) throws Exception {
         startVerifying(host);
         host.operator.backUp("monday", "tuesday");
         host.node.store().setHook(StoreHooks.failing(Operation.READ, "shard-0-users-monday.pieces"));

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.internal.node.LocationCheck;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore.Hook;
@@ -44,7 +44,7 @@ class ShortOutageTest {
     void start() throws IOException {
         node = new TestNode(directory, builder -> {
                     builder.roots.clear();
-                    return builder.root(TestNode.TEST_LOCATION).root(OTHER).retryFor(Outages.MAX_DURATION);
+                    return builder.root(TestNode.TEST_LOCATION).root(OTHER).retryFor(OutageTracker.MAX_DURATION);
                 })
                 .start();
     }
@@ -201,7 +201,7 @@ class ShortOutageTest {
         node.close();
         node.install(
                         new TestSidecar(),
-                        builder -> builder.retryFor(Outages.MAX_DURATION)
+                        builder -> builder.retryFor(OutageTracker.MAX_DURATION)
                                 .policy(BackupPolicy.at(TestNode.TEST_LOCATION).incremental(5)))
                 .sidecar
                 .start();
@@ -230,7 +230,7 @@ class ShortOutageTest {
         node.close();
         node.install(
                         new TestSidecar(),
-                        builder -> builder.retryFor(Outages.MAX_DURATION).maxWait(Duration.ofMinutes(1)))
+                        builder -> builder.retryFor(OutageTracker.MAX_DURATION).maxWait(Duration.ofMinutes(1)))
                 .sidecar
                 .start();
         String job = waitingBackup();
@@ -254,7 +254,7 @@ class ShortOutageTest {
 
     @Test
     void aWaitingTestRestoreGivesWayToARestore() {
-        node.tables.allowRehearsals();
+        node.tables.allowTestRestores();
         node.backUp("b1");
         TestNode.awaitResponse(node.send(Method.POST, "/backup", at(OTHER, "")));
         String test =

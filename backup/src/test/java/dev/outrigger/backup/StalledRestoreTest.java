@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;
@@ -50,7 +50,7 @@ class StalledRestoreTest {
 
     private String awaitStall(String job) {
         hang.awaitRequest();
-        node.advance(StoreWatch.MAX_SILENCE);
+        node.advance(StoreWaitTracker.MAX_SILENCE);
         Outage.awaitWaiting(() -> node.job(job));
         return job;
     }

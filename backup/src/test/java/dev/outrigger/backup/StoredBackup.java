@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.WriterIndex;
@@ -109,7 +109,7 @@ public final class StoredBackup {
     /** Returns all objects at the location, except entries of the {@link WriterIndex}, which outlive their backups. */
     public Set<StoredObject> objects() throws IOException {
         Set<StoredObject> objects = new HashSet<>(store.list("", "", PAGE));
-        objects.removeIf(object -> IndexEntry.parse(object.name()).isPresent());
+        objects.removeIf(object -> WriterIndexEntry.parse(object.name()).isPresent());
         return objects;
     }
 

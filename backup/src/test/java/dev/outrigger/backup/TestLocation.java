@@ -3,14 +3,14 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
@@ -18,17 +18,17 @@ import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
-import dev.outrigger.backup.internal.operation.deletion.GarbageCollection;
-import dev.outrigger.backup.internal.operation.deletion.GcResult;
-import dev.outrigger.backup.internal.operation.deletion.WriterState;
-import dev.outrigger.backup.internal.operation.verify.Verification;
+import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
+import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
+import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
+import dev.outrigger.backup.internal.operation.verify.BackupReader;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.TableName;
@@ -67,7 +67,7 @@ public final class TestLocation {
     public final MemoryStore store;
     public final TestTables tables;
     private final ManifestSigner signer;
-    private final Encryption encryption;
+    private final EncryptionKeys encryption;
     private final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
     private int backups;
 
@@ -83,12 +83,12 @@ public final class TestLocation {
 
     /** Creates a location for backups of two tables: {@code users} with two shards, and {@code empty} with one. */
     public TestLocation(Path directory, ManifestSigner signer) throws IOException {
-        this(new MemoryStore(), new TestTables(directory), signer, Encryption.NONE);
+        this(new MemoryStore(), new TestTables(directory), signer, EncryptionKeys.NONE);
         tables.put("users", Map.of("0/data/a", "alpha", "0/data/b", "beta", "1/data/c", "gamma"));
         tables.put("empty", Map.of("0/none", ""));
     }
 
-    private TestLocation(MemoryStore store, TestTables tables, ManifestSigner signer, Encryption encryption) {
+    private TestLocation(MemoryStore store, TestTables tables, ManifestSigner signer, EncryptionKeys encryption) {
         this.encryption = encryption;
         this.store = store;
         this.tables = tables;
@@ -101,7 +101,7 @@ public final class TestLocation {
     }
 
     /** Returns the same location and tables with other keys of age. */
-    public TestLocation withKeys(Encryption other) {
+    public TestLocation withKeys(EncryptionKeys other) {
         return new TestLocation(store, tables, signer, other);
     }
 
@@ -177,26 +177,26 @@ public final class TestLocation {
                 pieces,
                 LibraryNames::unchanged,
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
     }
 
     /** Collects garbage, while some jobs are running. */
-    public GcResult collectGarbage(String... running) throws IOException {
-        return garbageCollection(store, running).run(Optional.empty());
+    public CleanupResult cleanUp(String... running) throws IOException {
+        return locationCleanup(store, running).run(Optional.empty());
     }
 
     /** Also removes an unfinished backup, as an operator can request it. */
-    public GcResult giveUp(BackupId unfinished, String... running) throws IOException {
-        return garbageCollection(store, running).run(Optional.of(unfinished));
+    public CleanupResult giveUp(BackupId unfinished, String... running) throws IOException {
+        return locationCleanup(store, running).run(Optional.of(unfinished));
     }
 
-    public GarbageCollection garbageCollection(MemoryStore through, String... running) {
-        return new GarbageCollection(
+    public LocationCleanup locationCleanup(MemoryStore through, String... running) {
+        return new LocationCleanup(
                 context(), repository(through).knowing(tombstones), jobs(running), new RecordingControl());
     }
 
-    public GarbageCollection dryCollection() {
-        return new GarbageCollection(
+    public LocationCleanup dryCollection() {
+        return new LocationCleanup(
                 context(), repository(store).dryRun().knowing(tombstones), jobs(), new RecordingControl());
     }
 
@@ -223,12 +223,12 @@ public final class TestLocation {
     }
 
     /** Knows some running jobs. All others have ended. */
-    public static Function<String, WriterState> jobs(String... running) {
-        return job -> Set.of(running).contains(job) ? WriterState.RUNNING : WriterState.ENDED;
+    public static Function<String, LockOwnerState> jobs(String... running) {
+        return job -> Set.of(running).contains(job) ? LockOwnerState.RUNNING : LockOwnerState.ENDED;
     }
 
     public VerificationResult verify(String id) throws Exception {
-        return new Verification(context(), repository(store.newClient()), new RecordingControl()).run(new BackupId(id));
+        return new BackupReader(context(), repository(store.newClient()), new RecordingControl()).run(new BackupId(id));
     }
 
     public BackupCatalog catalog() {
@@ -247,7 +247,7 @@ public final class TestLocation {
      */
     public List<StoredObject> allObjects() throws IOException {
         return store.newClient().list("", "", PAGE).stream()
-                .filter(object -> IndexEntry.parse(object.name()).isEmpty())
+                .filter(object -> WriterIndexEntry.parse(object.name()).isEmpty())
                 .toList();
     }
 

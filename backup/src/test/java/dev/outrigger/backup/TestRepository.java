@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -19,6 +19,6 @@ public final class TestRepository {
     }
 
     public static BackupRepository repository(ObjectStore store, ManifestSigner signer) {
-        return new BackupRepository(MEMORY, store, signer, Encryption.NONE);
+        return new BackupRepository(MEMORY, store, signer, EncryptionKeys.NONE);
     }
 }

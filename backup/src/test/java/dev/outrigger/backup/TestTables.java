@@ -63,7 +63,7 @@ public final class TestTables implements BackupSource, RestoreTarget {
     }
 
     /** Lets the host open staged tables beside the live ones. Later snapshots have fingerprints. */
-    public void allowRehearsals() {
+    public void allowTestRestores() {
         this.rehearsing = true;
     }
 

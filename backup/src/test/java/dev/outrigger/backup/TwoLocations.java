@@ -2,7 +2,7 @@ package dev.outrigger.backup;
 
 import static dev.outrigger.backup.TestNode.jobIdOf;
 
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ abstract class TwoLocations {
     void start() throws IOException {
         node = new TestNode(
                         directory,
-                        builder -> builder.retryFor(Outages.MAX_DURATION).parallelShards(1))
+                        builder -> builder.retryFor(OutageTracker.MAX_DURATION).parallelShards(1))
                 .start();
-        node.tables.allowRehearsals();
+        node.tables.allowTestRestores();
         for (String location : List.of(DOWN, UP)) {
             node.await(jobIdOf(node.post("/backup?wait=0", body("b1", location, ""))), "completed");
         }

@@ -38,7 +38,7 @@ class UnreadableFileTest {
 
     private void start(BackupPolicy policy) throws IOException {
         node = new TestNode(directory, builder -> builder.policy(policy)).start();
-        node.tables.allowRehearsals();
+        node.tables.allowTestRestores();
         node.tables.put("users", Map.of("0/large", Operator.LARGE));
         operator = new Operator(node, TEST_LOCATION);
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The check that fails while retention, sweeps, verification or rehearsal have stopped. */
+/** The check that fails while retention, sweeps, verification or test restore have stopped. */
 class UpkeepCheckTest {
 
     private static final Duration DAY = Duration.ofDays(1);
@@ -54,7 +54,7 @@ class UpkeepCheckTest {
     private void start(UnaryOperator<BackupsBuilder> settings) throws IOException {
         node = new TestNode(directory, settings).start();
         node.store().setClock(node.clock);
-        node.tables.allowRehearsals();
+        node.tables.allowTestRestores();
         operator = new Operator(node, TEST_LOCATION);
     }
 
@@ -229,7 +229,7 @@ class UpkeepCheckTest {
     }
 
     @Test
-    void theSecondFailedRehearsalInARowIsNews() throws Exception {
+    void theSecondFailedTestRestoreInARowIsNews() throws Exception {
         AtomicReference<TestKey> key = new AtomicReference<>(TestKey.OFFLINE);
         start(builder -> key.get().withPrivateKey().apply(builder).policy(POLICY.proveEvery(DAY)));
         operator.backUp("b1");

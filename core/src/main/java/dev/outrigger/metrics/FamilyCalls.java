@@ -2,7 +2,7 @@ package dev.outrigger.metrics;
 
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
@@ -31,11 +31,11 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
 
     /** Joins the items of a family that were recorded one by one. Much faster than to merge them, which compares their labels. */
     @Override
-    protected List<Collected> families(List<Recording> values) {
-        List<Collected> families = new ArrayList<>(values.size());
+    protected List<CollectionResult> families(List<Recording> values) {
+        List<CollectionResult> families = new ArrayList<>(values.size());
         Map<String, RecordedSamples> joined = new HashMap<>();
         for (Recording recording : values) {
-            for (Collected each : recording.results) {
+            for (CollectionResult each : recording.results) {
                 if (recording.itemOf != null && each instanceof Family item) {
                     RecordedSamples all = joined.computeIfAbsent(recording.itemOf, key -> {
                         RecordedSamples samples = new RecordedSamples(item.type(), 0);
@@ -52,7 +52,8 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
     }
 
     /** @param itemOf the key of the family, if the call has read only one of its items */
-    record Recording(List<Collected> results, @Nullable String itemOf) {}
+    record Recording(
+            List<CollectionResult> results, @Nullable String itemOf) {}
 
     private record ListCall(MetricsSource source) implements HostCall<Recording> {
 
@@ -63,12 +64,12 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
 
         @Override
         public Result<Recording> run() throws Exception {
-            List<Collected> complete = new ArrayList<>();
+            List<CollectionResult> complete = new ArrayList<>();
             List<FamilyCall> calls = new ArrayList<>();
             Map<String, Integer> names = new HashMap<>();
             for (MetricFamily family : source.collect()) {
                 if (family instanceof FailedFamily || (family instanceof Family wrapped && wrapped.fromRegistry())) {
-                    complete.add((Collected) family);
+                    complete.add((CollectionResult) family);
                     continue;
                 }
                 try {
@@ -105,7 +106,7 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
 
         @Override
         public Result<Recording> run() {
-            List<Collected> results = family instanceof Family ofMBeans
+            List<CollectionResult> results = family instanceof Family ofMBeans
                     ? List.of(ofMBeans)
                     : SampleRecorder.record(metadata, family.samples());
             return Result.of(List.of(new Recording(results, null)));

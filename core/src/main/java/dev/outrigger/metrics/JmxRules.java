@@ -2,10 +2,10 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.rules.Customizer;
-import dev.outrigger.metrics.internal.rules.Naming;
+import dev.outrigger.metrics.internal.rules.BeanCustomizer;
+import dev.outrigger.metrics.internal.rules.BeanSelection;
+import dev.outrigger.metrics.internal.rules.ExporterNaming;
 import dev.outrigger.metrics.internal.rules.RuleSet;
-import dev.outrigger.metrics.internal.rules.Selection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -55,7 +55,7 @@ public final class JmxRules {
         private final List<ObjectName> excluded = new ArrayList<>();
         private final Map<ObjectName, Set<String>> includedAttributes = new HashMap<>();
         private final Map<ObjectName, Set<String>> excludedAttributes = new HashMap<>();
-        private final List<Customizer> customizers = new ArrayList<>();
+        private final List<BeanCustomizer> customizers = new ArrayList<>();
         private boolean autoExclude = true;
         private boolean lowercaseNames;
         private boolean lowercaseLabelNames;
@@ -159,12 +159,12 @@ public final class JmxRules {
                 Map<String, String> properties,
                 List<String> attributesAsLabels,
                 List<ExtraMetric> extraMetrics) {
-            customizers.add(new Customizer(
+            customizers.add(new BeanCustomizer(
                     requireNonNull(domain, "domain"),
                     Map.copyOf(properties),
                     List.copyOf(attributesAsLabels),
                     extraMetrics.stream()
-                            .map(extra -> new Customizer.Extra(extra.name(), extra.value(), extra.description()))
+                            .map(extra -> new BeanCustomizer.Extra(extra.name(), extra.value(), extra.description()))
                             .toList()));
             return this;
         }
@@ -173,8 +173,8 @@ public final class JmxRules {
         public JmxRules build() {
             return new JmxRules(new RuleSet(
                     rules.stream().map(rule -> rule.fields).toList(),
-                    new Naming(lowercaseNames, lowercaseLabelNames, inferCounters, namesOf020),
-                    new Selection(included, excluded, includedAttributes, excludedAttributes, autoExclude),
+                    new ExporterNaming(lowercaseNames, lowercaseLabelNames, inferCounters, namesOf020),
+                    new BeanSelection(included, excluded, includedAttributes, excludedAttributes, autoExclude),
                     customizers));
         }
 

@@ -36,7 +36,7 @@ import dev.outrigger.netty.internal.server.RateLimitedWarnings;
 import dev.outrigger.netty.internal.server.RequestRecorder;
 import dev.outrigger.netty.internal.server.ServerContext;
 import dev.outrigger.netty.internal.server.SidecarServer;
-import dev.outrigger.netty.internal.server.UnreadBodies;
+import dev.outrigger.netty.internal.server.UnsentResponseLimit;
 import dev.outrigger.netty.internal.server.WorkerPools;
 import dev.outrigger.netty.internal.tls.TlsSource;
 import dev.outrigger.ops.AuditLog;
@@ -235,7 +235,7 @@ final class SidecarAssembly {
         ClientTable clientTable = new ClientTable(RequestRecorder.templates(table));
         clients.set(clientTable);
         CachedClock clock = new CachedClock(config.nanoTime, config.wallClock);
-        UnreadBodies unreadBodies = new UnreadBodies();
+        UnsentResponseLimit unreadBodies = new UnsentResponseLimit();
         RequestIds requestIds = new RequestIds();
         RateLimitedWarnings warnings = new RateLimitedWarnings(clock);
         RequestRecorder recorder = new RequestRecorder(

@@ -2,7 +2,7 @@ package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.base.disk.OpenFiles;
 import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
-import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -77,7 +77,9 @@ final class CheckpointDirectory {
 
     private static boolean isLinked(Path file) {
         try {
-            return UnixFile.read(file).filter(found -> found.names() > 1).isPresent();
+            return UnixFileAttributes.read(file)
+                    .filter(found -> found.names() > 1)
+                    .isPresent();
         } catch (IOException e) {
             return true; // So it is never cut.
         }

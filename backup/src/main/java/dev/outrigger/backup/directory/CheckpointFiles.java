@@ -5,7 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.file.internal.FileTree;
@@ -26,19 +26,19 @@ final class CheckpointFiles {
     private final DirectoryTablesBuilder settings;
     private final LiveTable table;
     private final CheckpointDirectory directory;
-    private final LiveSurvey live;
+    private final LiveTableScan live;
     private final CheckpointLinks links;
     private final List<String> warnings = new ArrayList<>();
-    private final List<HardLinks.Candidate> linkedFiles = new ArrayList<>();
+    private final List<HardLinkFinder.Candidate> linkedFiles = new ArrayList<>();
 
     /** @param stale of the last snapshot */
     CheckpointFiles(
             DirectoryTablesBuilder settings,
             LiveTable table,
             CheckpointDirectory directory,
-            LiveSurvey live,
+            LiveTableScan live,
             FileCopier copier,
-            StaleFiles stale) {
+            ChangedLinkedFiles stale) {
         this.settings = settings;
         this.table = table;
         this.directory = directory;
@@ -59,12 +59,13 @@ final class CheckpointFiles {
         boolean hasOwnLinks = table.openSnapshots.get() > 0;
         List<LiveFile> linked = new ArrayList<>();
         for (Entry entry : listing.files) {
-            UnixFile unix = entry.unix().filter(found -> found.names() > 1).orElse(null);
+            UnixFileAttributes unix =
+                    entry.unix().filter(found -> found.names() > 1).orElse(null);
             if (unix != null) {
                 LiveFile file = LiveFile.of(entry.name(), entry.attributes(), true);
                 linked.add(file);
                 if (file.bytes() > 0) {
-                    linkedFiles.add(new HardLinks.Candidate(file.name(), unix.identity(), file.bytes()));
+                    linkedFiles.add(new HardLinkFinder.Candidate(file.name(), unix.identity(), file.bytes()));
                 }
                 if (!live.hasFile(unix.identity()) || (unix.names() > 2 && !hasOwnLinks)) {
                     table.hasAliases = true; // The engine may have locked it under a name outside the table.
@@ -142,9 +143,9 @@ final class CheckpointFiles {
     }
 
     /** @param unix empty if the file system has no modes */
-    private record Entry(String name, BasicFileAttributes attributes, Optional<UnixFile> unix) {}
+    private record Entry(String name, BasicFileAttributes attributes, Optional<UnixFileAttributes> unix) {}
 
-    private final class Listing extends TableVisitor {
+    private final class Listing extends TableFileVisitor {
 
         final List<Entry> files = new ArrayList<>();
         final List<Path> excludedPaths = new ArrayList<>();
@@ -164,7 +165,7 @@ final class CheckpointFiles {
         @Override
         void visit(String name, Path path, BasicFileAttributes attributes) throws IOException {
             requireStorable(name, path, attributes);
-            Optional<UnixFile> unix = unixOf(name, path);
+            Optional<UnixFileAttributes> unix = unixOf(name, path);
             unix.ifPresent(found -> modes.addFile(
                     name, live.modelOf(name, found), live.directory().orElseThrow()));
             files.add(new Entry(name, attributes, unix));
@@ -175,9 +176,9 @@ final class CheckpointFiles {
             excludedPaths.add(path);
         }
 
-        private Optional<UnixFile> unixOf(String name, Path path) throws IOException {
+        private Optional<UnixFileAttributes> unixOf(String name, Path path) throws IOException {
             try {
-                return UnixFile.read(path);
+                return UnixFileAttributes.read(path);
             } catch (IOException e) {
                 throw unreadable(name, e);
             }

@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.base.disk.OpenFiles;
 import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ final class CheckpointLinks {
     private final LiveTable table;
     private final CheckpointDirectory directory;
     private final FileCopier copier;
-    private final StaleFiles lastStale;
+    private final ChangedLinkedFiles lastStale;
     private final Map<String, Link> kept = new HashMap<>();
 
     /** @param ends see {@link SnapshotInputStream#checksumOfEnds} */
@@ -50,7 +50,7 @@ final class CheckpointLinks {
             LiveTable table,
             CheckpointDirectory directory,
             FileCopier copier,
-            StaleFiles lastStale) {
+            ChangedLinkedFiles lastStale) {
         this.settings = settings;
         this.table = table;
         this.directory = directory;
@@ -111,7 +111,8 @@ final class CheckpointLinks {
                 throw stale(file);
             }
         }
-        UnixFile.tryChangeMode(copy, UnixFile.read(link).orElseThrow().permissions());
+        UnixFileAttributes.tryChangeMode(
+                copy, UnixFileAttributes.read(link).orElseThrow().permissions());
         Files.move(copy, link, ATOMIC_MOVE);
     }
 

@@ -70,8 +70,8 @@ final class CheckpointRun {
 
     /** Called once, by the thread of the backup. */
     DirectorySnapshot take() throws Exception {
-        StaleFiles stale = table.staleFiles.take();
-        LiveSurvey live = new LiveSurvey(table.directory, settings);
+        ChangedLinkedFiles stale = table.staleFiles.take();
+        LiveTableScan live = new LiveTableScan(table.directory, settings);
         live.read();
         FileCopier copier = new FileCopier(settings.volume.apply(temporary));
         space.begin(copier, live.bytes());
@@ -151,7 +151,7 @@ final class CheckpointRun {
         };
     }
 
-    private DirectorySnapshot write(CheckpointDirectory directory, LiveSurvey live, CheckpointFiles files)
+    private DirectorySnapshot write(CheckpointDirectory directory, LiveTableScan live, CheckpointFiles files)
             throws IOException {
         try {
             callHost("checkpoint action", () -> {

@@ -3,11 +3,11 @@ package dev.outrigger.backup.directory;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.FilesAtStart;
-import dev.outrigger.backup.internal.host.MarkerFile;
+import dev.outrigger.backup.internal.host.RestoreMarkerFile;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Knows where the tables of the host and the files of the library are. Safe for use by many threads. */
-abstract sealed class DataDirectory implements TableLayout permits Subdirectories, SingleDirectory {
+abstract sealed class DataDirectory implements TableLayout permits MultiTableDirectory, SingleTableDirectory {
 
     /** The name of the directory of the library within the data directory. */
     static final String OWN = ".outrigger";
@@ -40,18 +40,18 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
 
     final Path realOwn;
     final StagingDirectory staging;
-    final Reopening reopening;
+    final TableReopener reopening;
     final UnclosedFiles unclosed;
-    final StartSurvey startSurvey = new StartSurvey(this);
+    final StartupFileScan startSurvey = new StartupFileScan(this);
 
-    private final HardLinks hardLinks = new HardLinks();
+    private final HardLinkFinder hardLinks = new HardLinkFinder();
 
     DataDirectory(DirectoryTablesBuilder settings, Path own, Path realOwn) {
         this.settings = settings;
         this.own = own;
         this.realOwn = realOwn;
         this.staging = new StagingDirectory(own.resolve("restores"));
-        this.reopening = new Reopening(settings, this);
+        this.reopening = new TableReopener(settings, this);
         this.unclosed = new UnclosedFiles(settings, this);
     }
 
@@ -82,7 +82,7 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
 
     /** Tells whether this system allows snapshots and restores. The host can run on any other too. */
     final boolean isSupportedSystem() {
-        return UnixFile.isSupported(own);
+        return UnixFileAttributes.isSupported(own);
     }
 
     final void requireSupportedSystem() throws TableException {
@@ -111,18 +111,18 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
     }
 
     @Override
-    public final List<MarkerFile> markerFiles() throws IOException {
-        List<MarkerFile> files = new ArrayList<>();
+    public final List<RestoreMarkerFile> markerFiles() throws IOException {
+        List<RestoreMarkerFile> files = new ArrayList<>();
         if (settings.isOneTable) {
             for (TableName table : tables()) {
-                files.add(new MarkerFile(table, directory(table)));
+                files.add(new RestoreMarkerFile(table, directory(table)));
             }
             return files;
         }
         for (Path entry : FileTree.list(settings.root)) {
             try {
                 TableName table = new TableName(String.valueOf(entry.getFileName()));
-                files.add(new MarkerFile(table, directory(table)));
+                files.add(new RestoreMarkerFile(table, directory(table)));
             } catch (IllegalArgumentException | TableException e) {
                 // No restore makes an entry with this name.
             }
@@ -153,8 +153,10 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
         List<BackupWarning> warnings = new ArrayList<>();
         if (snapshot instanceof DirectorySnapshot taken) {
             whyNotRestorable(taken.table().name).map(BackupWarning::of).ifPresent(warnings::add);
-            Optional<HardLinks.Copies> copies = hardLinks.find(taken.table(), taken.linkedFiles());
-            whyTooLarge(taken, copies.map(HardLinks.Copies::bytesWithinTable).orElse(0L))
+            Optional<HardLinkFinder.Copies> copies = hardLinks.find(taken.table(), taken.linkedFiles());
+            whyTooLarge(
+                            taken,
+                            copies.map(HardLinkFinder.Copies::bytesWithinTable).orElse(0L))
                     .ifPresent(warnings::add);
             copies.ifPresent(found -> warnings.add(describe(taken.table().name, found)));
             taken.warnings().forEach(text -> warnings.add(BackupWarning.of(text)));
@@ -178,7 +180,7 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
                         + ". Enlarge the volume, or restore on a node with a larger one"));
     }
 
-    private static BackupWarning describe(TableName table, HardLinks.Copies copies) {
+    private static BackupWarning describe(TableName table, HardLinkFinder.Copies copies) {
         return BackupWarning.Kind.HARD_LINKS.about(
                 table,
                 "for example, " + copies.example() + ". The copies need at least " + copies.bytes()
@@ -189,11 +191,12 @@ abstract sealed class DataDirectory implements TableLayout permits Subdirectorie
 
     @Override
     public Optional<String> wouldRemove(TableName table) throws IOException {
-        return RemovedFiles.describe(table, directory(table), settings);
+        return FilesLostByRestore.describe(table, directory(table), settings);
     }
 
     @Override
     public Optional<String> removes(RestoreId restore, TableName table) throws IOException {
-        return RemovedFiles.describe(table, staging.table(restore, table).resolve(TableExchange.REPLACED), settings);
+        return FilesLostByRestore.describe(
+                table, staging.table(restore, table).resolve(TableDirectorySwap.REPLACED), settings);
     }
 }

@@ -34,7 +34,7 @@ record DirectorySnapshot(
         Path links,
         TableDescription description,
         List<ShardFile> files,
-        List<HardLinks.Candidate> linkedFiles,
+        List<HardLinkFinder.Candidate> linkedFiles,
         Optional<String> fingerprint,
         List<String> warnings)
         implements DetachedSnapshot {

@@ -2,7 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.OpenLayouts;
 import dev.outrigger.backup.internal.host.RestoredTree;
 import dev.outrigger.backup.internal.host.TableException;
@@ -88,7 +88,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private final DirectoryTablesBuilder settings;
     private final DataDirectory data;
     private final Map<TableName, LiveTable> liveTables = new ConcurrentHashMap<>();
-    private final LockGuard guard;
+    private final LockSafeFileCloser guard;
     private final RestoreCloser closer;
     private final Checkpoints checkpoints;
     private final StagingDirectory staging;
@@ -107,7 +107,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         super(data);
         this.settings = settings;
         this.data = data;
-        this.guard = LockGuard.of(settings.process, data.realOwn);
+        this.guard = LockSafeFileCloser.of(settings.process, data.realOwn);
         this.closer = new RestoreCloser(settings, data);
         this.checkpoints = new Checkpoints(settings, this::isRejected);
         this.staging = data.staging;
@@ -245,8 +245,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         LogQueue.flush();
     }
 
-    private TableExchange exchange(RestoreId restore, TableName table) throws IOException {
-        return new TableExchange(restore, data.directory(table), staging.table(restore, table), settings.listener);
+    private TableDirectorySwap exchange(RestoreId restore, TableName table) throws IOException {
+        return new TableDirectorySwap(restore, data.directory(table), staging.table(restore, table), settings.listener);
     }
 
     private LiveTable live(TableName table) throws IOException {
@@ -414,7 +414,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     private synchronized void putInPlace(StagedTable staged) throws Exception {
         TableName table = staged.table();
-        TableExchange exchange = exchange(staged.restore(), table);
+        TableDirectorySwap exchange = exchange(staged.restore(), table);
         live(table).locked(() -> {
             putBack(table);
             revert(new Staging(staged.restore(), table));
@@ -425,7 +425,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         });
     }
 
-    private void replace(StagedTable staged, TableExchange exchange) throws Exception {
+    private void replace(StagedTable staged, TableDirectorySwap exchange) throws Exception {
         TableName table = staged.table();
         Optional<String> obstacle = data.whyNotRestorable(table);
         if (obstacle.isPresent()) { // The plan of the restore can be older than the obstacle.
@@ -502,9 +502,9 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     /** Puts the old table back if an exchange has failed or is not complete. */
     private void revert(Staging staged) throws IOException {
-        TableExchange exchange = exchange(staged.restore(), staged.table());
+        TableDirectorySwap exchange = exchange(staged.restore(), staged.table());
         if (failedExchanges.contains(staged)) {
-            Pauses.Pause pause = JobPauses.current().begin();
+            Pauses.Pause pause = HostPauseRecorder.current().begin();
             try {
                 closeAndUndo(staged.table(), exchange);
             } finally {
@@ -517,12 +517,12 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     }
 
     /** Closes at each attempt, since a host may open a table by itself. */
-    private void closeAndUndo(TableName table, TableExchange exchange) throws IOException {
+    private void closeAndUndo(TableName table, TableDirectorySwap exchange) throws IOException {
         Optional<Lock> writeLock = settings.writeLock.map(locks -> locks.apply(table));
         try {
             // Not for ever, since the caller blocks all tables, and the holder may be an action that hangs.
             if (writeLock.isPresent()
-                    && !writeLock.get().tryLock(Reopening.LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+                    && !writeLock.get().tryLock(TableReopener.LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IOException("Another thread of the application holds the writeLock of table " + table
                         + ", so the old table cannot be put back yet.");
             }

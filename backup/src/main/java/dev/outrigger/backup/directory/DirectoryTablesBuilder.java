@@ -48,7 +48,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     Duration checkpointTimeout = DEFAULT_CHECKPOINT_TIMEOUT;
     LongSupplier nanoTime = System::nanoTime; // Tests move the time of checkpoints, and fill their volume.
     Function<Path, File> volume = directory -> new File(directory.toString());
-    TableExchange.StepListener listener = TableExchange.StepListener.NONE;
+    TableDirectorySwap.StepListener listener = TableDirectorySwap.StepListener.NONE;
 
     DirectoryTablesBuilder(
             Path root, boolean isOneTable, DirectoryTables.TableAction closer, DirectoryTables.TableAction opener) {
@@ -231,7 +231,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     }
 
     /** Sets a listener for the steps of a restore, which tests use to stop at each one. */
-    DirectoryTablesBuilder stepListener(TableExchange.StepListener steps) {
+    DirectoryTablesBuilder stepListener(TableDirectorySwap.StepListener steps) {
         this.listener = steps;
         return this;
     }
@@ -252,7 +252,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      *     table has two versions because the host has created it again before this call
      */
     public DirectoryTables open() throws IOException {
-        DataDirectory data = isOneTable ? SingleDirectory.open(this) : Subdirectories.open(this);
+        DataDirectory data = isOneTable ? SingleTableDirectory.open(this) : MultiTableDirectory.open(this);
         DirectoryTables opened = new DirectoryTables(this, data);
         opened.recover();
         return opened;

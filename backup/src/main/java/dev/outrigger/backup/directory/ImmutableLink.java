@@ -1,9 +1,9 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.base.disk.FileEnds;
+import dev.outrigger.backup.internal.base.disk.FileHeadAndTail;
 import dev.outrigger.backup.internal.base.disk.FileIdentity;
+import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
 import dev.outrigger.backup.internal.base.disk.ImmutableFile;
-import dev.outrigger.backup.internal.base.disk.OpenFileSurvey;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,8 +16,8 @@ import java.util.OptionalLong;
  * an earlier copy, and its time says nothing about the live file. Has no path of its own, because there can be a million.
  *
  * @param directory of the snapshot
- * @param number of the link, see {@link Links}; or {@link #BY_NAME}
- * @param ends the {@linkplain FileEnds#checksum checksum} at the moment of the snapshot, if it was taken
+ * @param number of the link, see {@link SnapshotLinkDirectory}; or {@link #BY_NAME}
+ * @param ends the {@linkplain FileHeadAndTail#checksum checksum} at the moment of the snapshot, if it was taken
  */
 record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number, OptionalLong ends)
         implements ShardFile.Opener, ImmutableFile {
@@ -34,7 +34,7 @@ record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number,
     @Override
     public Optional<FileIdentity> identity() {
         try {
-            FileEnds now = readEnds();
+            FileHeadAndTail now = readEnds();
             if ((ends.isPresent() && ends.getAsLong() != now.checksum()) || table.isMapped(file)) {
                 return Optional.empty();
             }
@@ -44,17 +44,17 @@ record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number,
         }
     }
 
-    private FileEnds readEnds() throws IOException {
+    private FileHeadAndTail readEnds() throws IOException {
         InputStream in = table.guard.open(link(), file);
         try {
-            return FileEnds.read(in, file.bytes());
+            return FileHeadAndTail.read(in, file.bytes());
         } finally {
             table.guard.closeLater(in, table, file);
         }
     }
 
     @Override
-    public boolean isAtRest(FileIdentity identity, OpenFileSurvey survey) {
+    public boolean isAtRest(FileIdentity identity, IdleFileCheck survey) {
         return survey.isAtRest(identity, table.clockOffset());
     }
 
@@ -68,6 +68,6 @@ record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number,
     }
 
     private Path link() {
-        return number == BY_NAME ? directory.resolve(file.name()) : Links.path(directory, number);
+        return number == BY_NAME ? directory.resolve(file.name()) : SnapshotLinkDirectory.path(directory, number);
     }
 }

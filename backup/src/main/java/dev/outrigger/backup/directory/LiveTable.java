@@ -1,7 +1,7 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.base.disk.OpenFiles;
-import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -28,11 +28,11 @@ final class LiveTable {
 
     final TableName name;
     final Path directory;
-    final LockGuard guard;
-    final Reopening reopening;
+    final LockSafeFileCloser guard;
+    final TableReopener reopening;
     final UnclosedFiles unclosed;
 
-    final StaleFiles staleFiles = new StaleFiles();
+    final ChangedLinkedFiles staleFiles = new ChangedLinkedFiles();
 
     /** Their links are second names of the files too. */
     final AtomicInteger openSnapshots = new AtomicInteger();
@@ -49,7 +49,7 @@ final class LiveTable {
     private Optional<OpenFiles> mappings = Optional.empty();
     private long mappingsUntilNanos;
 
-    LiveTable(TableName name, Path directory, DataDirectory data, LockGuard guard) {
+    LiveTable(TableName name, Path directory, DataDirectory data, LockSafeFileCloser guard) {
         this.name = name;
         this.directory = directory;
         this.realDirectory = data.realDirectory(name);
@@ -95,7 +95,7 @@ final class LiveTable {
 
     /** Runs an action while this thread holds the host's lock, if there is one. This is a pause, as is the wait for the lock. */
     <T> T locked(Callable<T> action) throws Exception {
-        return JobPauses.current().during(() -> lockAndRun(action));
+        return HostPauseRecorder.current().during(() -> lockAndRun(action));
     }
 
     private <T> T lockAndRun(Callable<T> action) throws Exception {

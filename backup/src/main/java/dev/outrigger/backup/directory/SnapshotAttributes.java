@@ -1,6 +1,6 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -11,21 +11,21 @@ import java.util.Optional;
 /** Collects the modes and the hard links of a table for its snapshot. Used by one thread, once. */
 final class SnapshotAttributes {
 
-    final List<HardLinks.Candidate> linkedFiles = new ArrayList<>();
+    final List<HardLinkFinder.Candidate> linkedFiles = new ArrayList<>();
     final SnapshotModes modes = new SnapshotModes();
 
-    private final Links links;
+    private final SnapshotLinkDirectory links;
 
     /** The directory of the table. Stays empty if the file system has no modes. */
-    private Optional<UnixFile> table = Optional.empty();
+    private Optional<UnixFileAttributes> table = Optional.empty();
 
-    SnapshotAttributes(Links links) {
+    SnapshotAttributes(SnapshotLinkDirectory links) {
         this.links = links;
     }
 
     /** @param name empty for the directory of the table, which comes first */
     void addDirectory(String name, Path directory) throws IOException {
-        Optional<UnixFile> found = UnixFile.read(directory);
+        Optional<UnixFileAttributes> found = UnixFileAttributes.read(directory);
         if (name.isEmpty()) {
             table = found;
         }
@@ -36,12 +36,13 @@ final class SnapshotAttributes {
         if (table.isEmpty()) {
             return;
         }
-        Optional<UnixFile> early = links.readEarly(attributes.fileKey());
-        UnixFile found = early.isPresent() ? early.get() : UnixFile.read(file).orElseThrow();
+        Optional<UnixFileAttributes> early = links.readEarly(attributes.fileKey());
+        UnixFileAttributes found =
+                early.isPresent() ? early.get() : UnixFileAttributes.read(file).orElseThrow();
         modes.addFile(name, found, table.get());
         // An early link is a name too.
         if (attributes.size() > 0 && found.names() > (early.isPresent() ? 2 : 1)) {
-            linkedFiles.add(new HardLinks.Candidate(name, found.identity(), attributes.size()));
+            linkedFiles.add(new HardLinkFinder.Candidate(name, found.identity(), attributes.size()));
         }
     }
 }

@@ -37,15 +37,15 @@ import java.util.OptionalLong;
  * <p>A file is also copied if it cannot be linked, or if the last snapshot was stale and the file is not immutable and unchanged. Used
  * by one thread, once.
  */
-final class SnapshotFiles extends TableVisitor {
+final class SnapshotFiles extends TableFileVisitor {
 
     final SnapshotAttributes collected;
 
     private final DirectoryTablesBuilder settings;
     private final LiveTable table;
-    private final Links links;
-    private final SnapshotMoment moment;
-    private final StaleFiles stale;
+    private final SnapshotLinkDirectory links;
+    private final SnapshotContext moment;
+    private final ChangedLinkedFiles stale;
     private final boolean isClosed;
     private final List<ShardFile> files = new ArrayList<>();
     private final List<LiveFile> toCopy = new ArrayList<>();
@@ -55,9 +55,9 @@ final class SnapshotFiles extends TableVisitor {
     SnapshotFiles(
             DirectoryTablesBuilder settings,
             LiveTable table,
-            Links links,
-            SnapshotMoment moment,
-            StaleFiles stale,
+            SnapshotLinkDirectory links,
+            SnapshotContext moment,
+            ChangedLinkedFiles stale,
             boolean isClosed) {
         super(table.directory, settings);
         this.collected = new SnapshotAttributes(links);
@@ -190,7 +190,7 @@ final class SnapshotFiles extends TableVisitor {
         Path directory = links.directory;
         ShardFile.Opener opener = isImmutable
                 ? new ImmutableLink(live, file, directory, number, ends)
-                : () -> new SnapshotInputStream(live, file, Links.path(directory, number), ends);
+                : () -> new SnapshotInputStream(live, file, SnapshotLinkDirectory.path(directory, number), ends);
         files.add(new ShardFile(file.name(), file.bytes(), opener));
     }
 
@@ -213,12 +213,13 @@ final class SnapshotFiles extends TableVisitor {
     private void copy(LiveFile file) throws IOException {
         int number = links.nextNumber();
         Path directory = links.directory;
-        copies.add(Links.path(directory, number));
+        copies.add(SnapshotLinkDirectory.path(directory, number));
         read(file, in -> {
-            copy(file, in, Links.path(directory, number));
+            copy(file, in, SnapshotLinkDirectory.path(directory, number));
             return true;
         });
-        files.add(new ShardFile(file.name(), file.bytes(), () -> Files.newInputStream(Links.path(directory, number))));
+        files.add(new ShardFile(
+                file.name(), file.bytes(), () -> Files.newInputStream(SnapshotLinkDirectory.path(directory, number))));
     }
 
     private void copy(LiveFile file, InputStream in, Path copy) throws IOException {

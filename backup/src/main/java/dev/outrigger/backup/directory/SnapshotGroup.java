@@ -37,10 +37,10 @@ final class SnapshotGroup implements Closeable {
     private final DirectoryTablesBuilder settings;
     private final List<LiveTable> tables;
     private final boolean copiesAll;
-    private final Map<LiveTable, StaleFiles> staleFiles = new HashMap<>();
+    private final Map<LiveTable, ChangedLinkedFiles> staleFiles = new HashMap<>();
 
     /** The directories that no caller has yet. */
-    private final Map<LiveTable, Links> begun = new LinkedHashMap<>();
+    private final Map<LiveTable, SnapshotLinkDirectory> begun = new LinkedHashMap<>();
 
     /** @param tables not empty */
     SnapshotGroup(DirectoryTablesBuilder settings, List<LiveTable> tables) {
@@ -54,7 +54,7 @@ final class SnapshotGroup implements Closeable {
         for (LiveTable table : tables) {
             // They are forgotten also if this snapshot fails, perhaps because the copies do not fit.
             staleFiles.put(table, table.staleFiles.take());
-            Links links = new Links(Files.createTempDirectory(temporary, ""));
+            SnapshotLinkDirectory links = new SnapshotLinkDirectory(Files.createTempDirectory(temporary, ""));
             begun.put(table, links);
             table.measureClock(links.directory);
             try {
@@ -68,10 +68,10 @@ final class SnapshotGroup implements Closeable {
         }
     }
 
-    private void linkEarly(LiveTable table, Links links) throws IOException {
+    private void linkEarly(LiveTable table, SnapshotLinkDirectory links) throws IOException {
         boolean hasOwnLinks = table.openSnapshots.get() > 0;
         table.hasAliases = hasOwnLinks && table.hasAliases;
-        new TableVisitor(table.directory, settings) {
+        new TableFileVisitor(table.directory, settings) {
             @Override
             void visit(String name, Path file, BasicFileAttributes attributes) throws IOException {
                 if (attributes.fileKey() == null || !attributes.isRegularFile() || attributes.size() == 0) {
@@ -107,7 +107,7 @@ final class SnapshotGroup implements Closeable {
         Map<TableName, TableSnapshot> snapshots = tables.get(0).locked(() -> {
             OpenFiles open = OpenFiles.read(settings.process, LiveTable.scopeOf(tables));
             tables.get(0).guard.fitBatchTo(open);
-            return take(SnapshotMoment.begin(open, begun.values().iterator().next().directory, copiesAll));
+            return take(SnapshotContext.begin(open, begun.values().iterator().next().directory, copiesAll));
         });
         for (LiveTable table : tables) {
             if (snapshots.get(table.name) instanceof DirectorySnapshot) {
@@ -118,9 +118,9 @@ final class SnapshotGroup implements Closeable {
         return snapshots;
     }
 
-    private Map<TableName, TableSnapshot> take(SnapshotMoment moment) throws Exception {
+    private Map<TableName, TableSnapshot> take(SnapshotContext moment) throws Exception {
         Map<TableName, TableSnapshot> snapshots = new HashMap<>();
-        for (Map.Entry<LiveTable, Links> entry : begun.entrySet()) {
+        for (Map.Entry<LiveTable, SnapshotLinkDirectory> entry : begun.entrySet()) {
             LiveTable table = entry.getKey();
             try {
                 if (Files.exists(table.directory, NOFOLLOW_LINKS)) { // The opener might create it again.
@@ -140,7 +140,8 @@ final class SnapshotGroup implements Closeable {
         return snapshots;
     }
 
-    private DirectorySnapshot take(LiveTable table, Links links, SnapshotMoment moment) throws Exception {
+    private DirectorySnapshot take(LiveTable table, SnapshotLinkDirectory links, SnapshotContext moment)
+            throws Exception {
         requireDirectory(table);
         String reason = NO_LOCK;
         if (table.reopening.reasonOf(table.name).isPresent()) {
@@ -168,8 +169,8 @@ final class SnapshotGroup implements Closeable {
         }
     }
 
-    private DirectorySnapshot take(LiveTable table, Links links, SnapshotMoment moment, boolean isClosed)
-            throws Exception {
+    private DirectorySnapshot take(
+            LiveTable table, SnapshotLinkDirectory links, SnapshotContext moment, boolean isClosed) throws Exception {
         List<String> warnings = new ArrayList<>();
         if (isClosed) { // Only a warning, since files as after a crash are better than no backup.
             table.unclosed
@@ -177,7 +178,7 @@ final class SnapshotGroup implements Closeable {
                     .ifPresent(found ->
                             warnings.add(Sentences.join("This backup may lack the latest writes", found.describe())));
         }
-        StaleFiles stale = requireNonNull(staleFiles.get(table));
+        ChangedLinkedFiles stale = requireNonNull(staleFiles.get(table));
         SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, stale, isClosed);
         List<ShardFile> files = visitor.take();
         if (!visitor.excludedNames.isEmpty()) {
@@ -198,7 +199,7 @@ final class SnapshotGroup implements Closeable {
     /** Removes the links and copies that belong to no snapshot. */
     @Override
     public void close() throws IOException {
-        for (Links links : begun.values()) {
+        for (SnapshotLinkDirectory links : begun.values()) {
             FileTree.delete(links.directory);
         }
         if (!begun.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.FileEnds;
+import dev.outrigger.backup.internal.base.disk.FileHeadAndTail;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class SnapshotInputStream extends BlockInputStream {
 
     /** Returns a checksum of the first and the last bytes. It shows a log that was cut and has grown again, or has got another header. */
     static long checksumOfEnds(InputStream in, long bytes) throws IOException {
-        return FileEnds.read(in, bytes).checksum();
+        return FileHeadAndTail.read(in, bytes).checksum();
     }
 
     @Override
@@ -61,8 +61,9 @@ final class SnapshotInputStream extends BlockInputStream {
             throw stale();
         }
         if (expectedEnds.isPresent()) {
-            ends.update(buffer, offset, within(FileEnds.END_BYTES - position, count));
-            int beforeTail = within(Math.max(FileEnds.END_BYTES, FileEnds.tailBegin(file.bytes())) - position, count);
+            ends.update(buffer, offset, within(FileHeadAndTail.END_BYTES - position, count));
+            int beforeTail = within(
+                    Math.max(FileHeadAndTail.END_BYTES, FileHeadAndTail.tailBegin(file.bytes())) - position, count);
             ends.update(buffer, offset + beforeTail, count - beforeTail);
         }
         position += count;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.host.DirectorySchema;
-import dev.outrigger.backup.internal.host.TableModes;
-import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.internal.host.TableFileModes;
+import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import java.util.List;
@@ -11,21 +11,21 @@ import java.util.function.Consumer;
 /** Records the modes of a snapshot in the description of its table. Used by one thread, once. */
 final class SnapshotModes {
 
-    private final TableModes.Recorder files = new TableModes.Recorder();
-    private final TableModes.Recorder directories = new TableModes.Recorder();
+    private final TableFileModes.Recorder files = new TableFileModes.Recorder();
+    private final TableFileModes.Recorder directories = new TableFileModes.Recorder();
 
     /** @param table the directory of the live table */
-    void addDirectory(String name, UnixFile directory, UnixFile table) {
+    void addDirectory(String name, UnixFileAttributes directory, UnixFileAttributes table) {
         directories.add(name, directory, table);
     }
 
     /** @param table the directory of the live table */
-    void addFile(String name, UnixFile file, UnixFile table) {
+    void addFile(String name, UnixFileAttributes file, UnixFileAttributes table) {
         files.add(name, file, table);
     }
 
     TableDescription describe(TableName name, List<String> emptyDirectories, Consumer<String> warnings) {
-        FileNames omitted = new FileNames();
+        FileNamesText omitted = new FileNamesText();
         TableDescription description = DirectorySchema.describe(emptyDirectories, files, directories, omitted::add);
         if (!omitted.isEmpty()) {
             warnings.accept(

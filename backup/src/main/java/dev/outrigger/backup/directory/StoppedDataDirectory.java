@@ -26,7 +26,7 @@ final class StoppedDataDirectory implements StoppedTables {
     static StoppedTables find(Path root, boolean isOneTable, Consumer<String> steps) throws IOException {
         DirectoryTablesBuilder settings = new DirectoryTablesBuilder(root, isOneTable, table -> {}, table -> {});
         return new StoppedDataDirectory(
-                isOneTable ? SingleDirectory.find(settings) : Subdirectories.find(settings), steps);
+                isOneTable ? SingleTableDirectory.find(settings) : MultiTableDirectory.find(settings), steps);
     }
 
     private StoppedDataDirectory(DataDirectory data, Consumer<String> steps) {
@@ -47,9 +47,9 @@ final class StoppedDataDirectory implements StoppedTables {
             others.add(directory.resolve(DataDirectory.OWN));
             others.add(directory.resolveSibling(DataDirectory.OWN));
         } else {
-            others.add(SingleDirectory.ownBeside(directory));
+            others.add(SingleTableDirectory.ownBeside(directory));
             FileTree.list(directory).stream()
-                    .filter(SingleDirectory::isOwnBeside)
+                    .filter(SingleTableDirectory::isOwnBeside)
                     .forEach(others::add);
         }
         others.remove(own());
@@ -80,7 +80,7 @@ final class StoppedDataDirectory implements StoppedTables {
 
     private List<Staging> interrupted() throws IOException {
         return data.staging.list().stream()
-                .filter(staged -> TableExchange.hasBegun(data.staging.table(staged.restore(), staged.table())))
+                .filter(staged -> TableDirectorySwap.hasBegun(data.staging.table(staged.restore(), staged.table())))
                 .toList();
     }
 
@@ -103,7 +103,7 @@ final class StoppedDataDirectory implements StoppedTables {
         }
         try { // The tool creates what is missing, so only the name can be wrong.
             data.directory(table);
-            return data.whyNoTable(table).map(why -> Subdirectories.describeTaken(table, why));
+            return data.whyNoTable(table).map(why -> MultiTableDirectory.describeTaken(table, why));
         } catch (TableException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -127,7 +127,8 @@ final class StoppedDataDirectory implements StoppedTables {
         return left;
     }
 
-    private TableExchange exchange(RestoreId restore, TableName table) throws TableException {
-        return new TableExchange(restore, data.directory(table), data.staging.table(restore, table), steps::accept);
+    private TableDirectorySwap exchange(RestoreId restore, TableName table) throws TableException {
+        return new TableDirectorySwap(
+                restore, data.directory(table), data.staging.table(restore, table), steps::accept);
     }
 }

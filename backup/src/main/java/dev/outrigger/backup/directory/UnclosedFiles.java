@@ -41,7 +41,7 @@ final class UnclosedFiles {
      * @param open the files that were open before or after that action
      */
     Optional<RestoreObstacle> examine(TableName table, OpenFiles open) throws IOException {
-        FileNames files = find(table, open);
+        FileNamesText files = find(table, open);
         if (files.isEmpty()) {
             obstacles.remove(table);
             return Optional.empty();
@@ -77,8 +77,8 @@ final class UnclosedFiles {
         return OpenFiles.readDescriptors(settings.process, data.realDirectory(table));
     }
 
-    private FileNames find(TableName table, OpenFiles open) throws IOException {
-        FileNames names = new FileNames();
+    private FileNamesText find(TableName table, OpenFiles open) throws IOException {
+        FileNamesText names = new FileNamesText();
         for (String file : open.stillWritten(data.realDirectory(table))) {
             if (!isLeftOut(file)) {
                 names.add(file);
@@ -91,7 +91,7 @@ final class UnclosedFiles {
     private boolean isLeftOut(String file) {
         for (int end = file.length(); end > 0; end = file.lastIndexOf('/', end - 1)) {
             String name = file.substring(0, end);
-            if ((settings.isOneTable && SingleDirectory.FOREIGN.contains(name)) || settings.excluded.test(name)) {
+            if ((settings.isOneTable && SingleTableDirectory.FOREIGN.contains(name)) || settings.excluded.test(name)) {
                 return true;
             }
         }

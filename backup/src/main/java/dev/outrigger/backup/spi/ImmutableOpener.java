@@ -1,9 +1,9 @@
 package dev.outrigger.backup.spi;
 
-import dev.outrigger.backup.internal.base.disk.FileEnds;
+import dev.outrigger.backup.internal.base.disk.FileHeadAndTail;
 import dev.outrigger.backup.internal.base.disk.FileIdentity;
+import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
 import dev.outrigger.backup.internal.base.disk.ImmutableFile;
-import dev.outrigger.backup.internal.base.disk.OpenFileSurvey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,14 +26,14 @@ record ImmutableOpener(Path file, long bytes) implements ShardFile.Opener, Immut
     @Override
     public Optional<FileIdentity> identity() {
         try (InputStream in = open()) {
-            return FileIdentity.of(file, bytes, FileEnds.read(in, bytes));
+            return FileIdentity.of(file, bytes, FileHeadAndTail.read(in, bytes));
         } catch (IOException e) {
             return Optional.empty(); // The read that follows reports it.
         }
     }
 
     @Override
-    public boolean isAtRest(FileIdentity identity, OpenFileSurvey survey) {
+    public boolean isAtRest(FileIdentity identity, IdleFileCheck survey) {
         return survey.isAtRest(identity, Duration.ZERO);
     }
 }

@@ -151,7 +151,7 @@ class DirectoryTablesTest {
     }
 
     @Test
-    void aRehearsalOpensTheRestoredDirectoryBesideTheLiveOne() throws Exception {
+    void aTestRestoreOpensTheRestoredDirectoryBesideTheLiveOne() throws Exception {
         DirectoryTables proving = host.builder()
                 .fingerprint(table -> Files.readString(table.resolve("1.log")))
                 .open();

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.base.disk.FileIdentity;
+import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
 import dev.outrigger.backup.internal.base.disk.ImmutableFile;
-import dev.outrigger.backup.internal.base.disk.OpenFileSurvey;
 import dev.outrigger.backup.internal.base.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.spi.ShardFile;
@@ -91,7 +91,7 @@ class ImmutableFilesTest {
     private Optional<FileIdentity> identityAtRest(Kind kind) throws Exception {
         try (TableSnapshot snapshot = snapshot(kind)) {
             ImmutableFile found = only(snapshot);
-            return found.identity().filter(identity -> found.isAtRest(identity, new OpenFileSurvey()));
+            return found.identity().filter(identity -> found.isAtRest(identity, new IdleFileCheck()));
         }
     }
 

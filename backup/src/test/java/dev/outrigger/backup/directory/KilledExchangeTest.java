@@ -41,7 +41,7 @@ class KilledExchangeTest {
     }
 
     /** Ends the process at a step. */
-    private static final class Kill implements TableExchange.StepListener {
+    private static final class Kill implements TableDirectorySwap.StepListener {
 
         private final List<String> steps = new ArrayList<>();
         private final int last;

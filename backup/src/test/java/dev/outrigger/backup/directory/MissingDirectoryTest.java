@@ -47,7 +47,7 @@ class MissingDirectoryTest {
     private DirectoryTables tables;
     private TableAction closer = table -> {};
     private TableAction opener = table -> {};
-    private TableExchange.StepListener steps = step -> {};
+    private TableDirectorySwap.StepListener steps = step -> {};
 
     @BeforeEach
     void createHost() {

@@ -61,7 +61,7 @@ final class TestHost {
     }
 
     /** Starts like a host does: first the library, then the tables. */
-    DirectoryTables start(TableExchange.StepListener listener) throws IOException {
+    DirectoryTables start(TableDirectorySwap.StepListener listener) throws IOException {
         open.clear();
         DirectoryTables tables = builder().stepListener(listener).open();
         tables.tables().forEach(this::openTable);
@@ -82,7 +82,7 @@ final class TestHost {
     /** Returns the files of a table by path, without that of the library; none if it does not exist. */
     Map<String, String> contents(TableName table) throws IOException {
         Map<String, String> files = new TreeMap<>(TestFiles.contents(root.resolve(table.value())));
-        files.remove(TableExchange.ORIGIN);
+        files.remove(TableDirectorySwap.ORIGIN);
         return files;
     }
 

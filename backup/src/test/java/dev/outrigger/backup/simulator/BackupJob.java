@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupSnapshots;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
-import dev.outrigger.backup.internal.operation.deletion.WriterState;
+import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -56,7 +56,7 @@ final class BackupJob extends SimulatedJob {
             // The coordinator of a cluster writes no shard.
             boot = node.writer.isCluster()
                     ? node.boot()
-                    : node.boot().forWriting(() -> node.stateOf(id) == WriterState.RUNNING);
+                    : node.boot().forWriting(() -> node.stateOf(id) == LockOwnerState.RUNNING);
             process = node.newProcess(boot);
             snapshots = new BackupSnapshots();
         }

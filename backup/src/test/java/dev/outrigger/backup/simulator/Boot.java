@@ -2,7 +2,7 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.Ticker;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class Boot {
     final KnownFiles knownFiles = new KnownFiles();
 
     private final Simulation simulation;
-    private final Outages outages;
+    private final OutageTracker outages;
 
     private long nanos;
     private BooleanSupplier isWriting = () -> false;
@@ -34,8 +34,8 @@ final class Boot {
         this.simulation = simulation;
         this.isOlder = isOlder;
         this.maxPieceBytes = maxPieceBytes;
-        this.outages =
-                new Outages(new Pauses(), simulation.hasRetries() && !isOlder ? Outages.MAX_DURATION : Duration.ZERO);
+        this.outages = new OutageTracker(
+                new Pauses(), simulation.hasRetries() && !isOlder ? OutageTracker.MAX_DURATION : Duration.ZERO);
     }
 
     /**

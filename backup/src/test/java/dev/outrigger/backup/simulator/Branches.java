@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.repository.context.ShardThreads;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.simulator.Coverage.Event;
 import dev.outrigger.backup.store.MemoryStore.Step;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class Branches implements ShardThreads.Scheduler {
 
     private static final int STUCK_SECONDS = 15;
 
-    private final StoreWatch watch = StoreWatch.scheduledBy(this);
+    private final StoreWaitTracker watch = StoreWaitTracker.scheduledBy(this);
     private final Random random;
     private final Executor threads;
     private final Coverage coverage;

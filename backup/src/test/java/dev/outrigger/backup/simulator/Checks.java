@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.spi.TableName;
@@ -327,7 +327,7 @@ final class Checks {
         }
         boolean decided = false;
         for (ObjectName removed : before.keySet()) {
-            VerificationName.of(removed).ifPresent(findings::remove);
+            VerificationRecordName.of(removed).ifPresent(findings::remove);
             if (DroppedCopies.isDeclaration(removed)) {
                 dropped.remove(removed, changes);
             }
@@ -359,7 +359,7 @@ final class Checks {
         if (!damage.isChanged(object.name())) {
             encryption.requireHidden(object.name());
         }
-        Optional<VerificationName> result = VerificationName.of(object.name());
+        Optional<VerificationRecordName> result = VerificationRecordName.of(object.name());
         if (result.isPresent()) {
             findings.add(
                     result.get(),

@@ -4,12 +4,12 @@ import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.operation.restore.DryRun;
-import dev.outrigger.backup.internal.operation.restore.RestoreJob;
+import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
+import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
@@ -72,8 +72,8 @@ final class CompleteRestore {
                 backup.id(), Location.parse(backup.location()), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());
         new RestorePlans(plans)
                 .create(new RestorePlanner(context, repository, (table, shard) -> true)
-                        .plan(ID, request, DryRun.METADATA));
-        new RestoreJob(context, ID, location -> repository).run(JobControl.NONE);
+                        .plan(ID, request, DryRunDepth.METADATA));
+        new SingleNodeRestore(context, ID, location -> repository).run(JobControl.NONE);
         for (TableName table : tables) {
             requireContents(backup, table, source, target);
         }

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.base.disk.FileIdentity;
+import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
 import dev.outrigger.backup.internal.base.disk.ImmutableFile;
-import dev.outrigger.backup.internal.base.disk.OpenFileSurvey;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,7 +87,7 @@ record DiskFile(String content, State state, int inode, int modified) {
         }
 
         @Override
-        public boolean isAtRest(FileIdentity identity, OpenFileSurvey survey) {
+        public boolean isAtRest(FileIdentity identity, IdleFileCheck survey) {
             return file.state != State.OPEN;
         }
     }

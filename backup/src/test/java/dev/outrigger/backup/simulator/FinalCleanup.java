@@ -3,7 +3,7 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.format.names.MarkerName;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
@@ -58,8 +58,8 @@ record FinalCleanup(Simulation simulation, SimulatedActions actions, MemoryStore
         for (StoredObject object : place.list("", "", 1_000)) {
             ObjectName name = object.name();
             // A deletion that died before it was decided leaves its marker until the backup is deleted.
-            boolean record = VerificationName.of(name)
-                    .map(VerificationName::id)
+            boolean record = VerificationRecordName.of(name)
+                    .map(VerificationRecordName::id)
                     .or(() -> MarkerName.of(name)
                             .filter(marker -> marker.kind() != MarkerName.Kind.RESTORE)
                             .map(MarkerName::id))
@@ -84,7 +84,7 @@ record FinalCleanup(Simulation simulation, SimulatedActions actions, MemoryStore
     private boolean isOfFreedName(ObjectName name) {
         return Stream.of(
                         DataFileName.of(name).stream().flatMap(file -> file.possibleIds().stream()),
-                        VerificationName.of(name).stream().map(VerificationName::id),
+                        VerificationRecordName.of(name).stream().map(VerificationRecordName::id),
                         MarkerName.of(name).stream().map(MarkerName::id))
                 .flatMap(ids -> ids)
                 .anyMatch(checks.freed()::contains);

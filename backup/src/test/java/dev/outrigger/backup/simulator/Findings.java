@@ -3,8 +3,8 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
@@ -29,7 +29,7 @@ final class Findings {
     private final Coverage coverage;
 
     /** The results of verifications that exist now, with the damaged files that each names. */
-    private final Map<VerificationName, Set<String>> results = new HashMap<>();
+    private final Map<VerificationRecordName, Set<String>> results = new HashMap<>();
 
     private final Set<BackupId> everVerified = new HashSet<>();
     private final Set<BackupId> everDamaged = new HashSet<>();
@@ -41,7 +41,7 @@ final class Findings {
     private final Set<BackupId> everCertainlyDamaged = new HashSet<>();
 
     /** The results that have a file in doubt, which a later verification may end. */
-    private final Set<VerificationName> withDoubt = new HashSet<>();
+    private final Set<VerificationRecordName> withDoubt = new HashSet<>();
 
     private final Set<BackupId> withEndedDoubt = new HashSet<>();
 
@@ -51,7 +51,7 @@ final class Findings {
     }
 
     /** @param exists whether the backup of the result exists */
-    void add(VerificationName name, byte[] content, boolean exists) {
+    void add(VerificationRecordName name, byte[] content, boolean exists) {
         Set<String> files = new HashSet<>();
         if (name.outcome() == Outcome.DAMAGED) {
             everDamaged.add(name.id());
@@ -79,7 +79,7 @@ final class Findings {
         return reason.contains(" cannot be read: ");
     }
 
-    void remove(VerificationName name) {
+    void remove(VerificationRecordName name) {
         results.remove(name);
         if (withDoubt.remove(name)) {
             withEndedDoubt.add(name.id());

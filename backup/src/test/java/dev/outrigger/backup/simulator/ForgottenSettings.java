@@ -3,8 +3,8 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.retention.CalendarRule;
+import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
-import dev.outrigger.backup.internal.repository.retention.KeepSettings;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
@@ -33,12 +33,12 @@ final class ForgottenSettings {
     /** The settings of one process, and the rule that it must obey. */
     static final class Start {
 
-        final KeepSettings settings;
+        final ForgottenSettingGuard settings;
         final Deleter deleter;
         private final WriterName writer;
         private boolean finished;
 
-        private Start(KeepSettings settings, Deleter deleter, WriterName writer) {
+        private Start(ForgottenSettingGuard settings, Deleter deleter, WriterName writer) {
             this.settings = settings;
             this.deleter = deleter;
             this.writer = writer;
@@ -78,7 +78,7 @@ final class ForgottenSettings {
             simulation.occur(Fault.FORGOTTEN_SETTINGS, writer.name() + " has only " + given);
         }
         Start start = new Start(
-                new KeepSettings(policy(own), policy(only(Set.of(), own)), given),
+                new ForgottenSettingGuard(policy(own), policy(only(Set.of(), own)), given),
                 Deleter.rule(new SimulatedWriter(writer.name(), writer.tables(), expected, writer.isCluster()), checks),
                 writer.name());
         starts.add(start);

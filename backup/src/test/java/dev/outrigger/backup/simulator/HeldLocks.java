@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class HeldLocks {
 
     /** The methods that ask the store with a lock or a permit, besides the synchronized ones. */
-    private static final Set<String> HOLDERS = Set.of("ShardArchiveWriter.write", "UnrecordedDifferences.recordAll");
+    private static final Set<String> HOLDERS = Set.of("ShardArchiveWriter.write", "UnrecordedFileChanges.recordAll");
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 

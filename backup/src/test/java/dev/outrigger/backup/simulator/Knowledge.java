@@ -3,8 +3,8 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import java.util.function.BinaryOperator;
  * @param time as the number of changes at the location
  */
 record Knowledge(
-        Map<BackupId, VerificationName> results,
+        Map<BackupId, VerificationRecordName> results,
         Set<BackupId> everVerified,
         Set<String> damagedFiles,
         BiPredicate<BackupId, ObjectName> hasDamagedPiece,
@@ -35,15 +35,15 @@ record Knowledge(
 
     /** @param stored the results at the location, with the damaged files that each names */
     static Knowledge of(
-            Map<VerificationName, Set<String>> stored,
+            Map<VerificationRecordName, Set<String>> stored,
             Set<BackupId> everVerified,
             BiPredicate<BackupId, ObjectName> hasDamagedPiece,
             Set<DroppedCopies.Copy> dropped,
             long time) {
-        Map<BackupId, VerificationName> results = new HashMap<>();
+        Map<BackupId, VerificationRecordName> results = new HashMap<>();
         Set<String> damagedFiles = new HashSet<>();
         stored.forEach((name, files) -> {
-            results.merge(name.id(), name, BinaryOperator.maxBy(VerificationName.VALIDITY));
+            results.merge(name.id(), name, BinaryOperator.maxBy(VerificationRecordName.VALIDITY));
             damagedFiles.addAll(files);
         });
         return new Knowledge(results, everVerified, damagedFiles, hasDamagedPiece, dropped, time);

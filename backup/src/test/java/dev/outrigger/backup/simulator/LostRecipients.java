@@ -135,7 +135,7 @@ final class LostRecipients {
         }
 
         @Override
-        public Optional<BackupReference> encryptedInNote(Location location) {
+        public Optional<BackupReference> encryptedInNotice(Location location) {
             return noted;
         }
 

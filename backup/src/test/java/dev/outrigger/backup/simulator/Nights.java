@@ -36,11 +36,11 @@ record Nights(Choices choices, Simulation simulation, SimulatedActions actions, 
     private void playDay(boolean isLast) throws IOException {
         switch (choices.next(isLast ? 13 : 9)) {
             case 0, 1 -> collect();
-            case 2, 3 -> scrub();
+            case 2, 3 -> verifyAll();
             case 4 -> delete(newest());
             case 5, 6 -> findChanges();
             case 7 -> actions.removeChangeRecord();
-            case 8 -> displaceSoundCopy();
+            case 8 -> displaceCopyBeforeChange();
             case 9 -> {
                 simulation.disturbances().loseList();
                 collect();
@@ -51,7 +51,7 @@ record Nights(Choices choices, Simulation simulation, SimulatedActions actions, 
             }
             case 12 -> {
                 simulation.disturbances().damage(choices.pick(checks.backups()));
-                scrub();
+                verifyAll();
             }
             default -> {}
         }
@@ -68,8 +68,8 @@ record Nights(Choices choices, Simulation simulation, SimulatedActions actions, 
         simulation.runAtOnce(0);
     }
 
-    private void scrub() throws IOException {
-        actions.scrub(choices.pick(simulation.members(node.writer)));
+    private void verifyAll() throws IOException {
+        actions.verifyAll(choices.pick(simulation.members(node.writer)));
         simulation.runAtOnce(0);
     }
 
@@ -96,7 +96,7 @@ record Nights(Choices choices, Simulation simulation, SimulatedActions actions, 
     }
 
     /** A node that knows no file backs up changed ones, so that the rule chooses the last backup from before the change. */
-    private void displaceSoundCopy() throws IOException {
+    private void displaceCopyBeforeChange() throws IOException {
         if (simulation.hasRot() && node.writer.rule().calendar().isEmpty()) {
             actions.rotAll(node);
             SimulatedNode other = node.copy();

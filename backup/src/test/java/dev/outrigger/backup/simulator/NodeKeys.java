@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record NodeKeys(List<KeyPair> recipients, List<KeyPair> identities, ManifestSigner signer) {
 
     /** To parse a private key takes a key exchange. */
-    private static final Map<List<List<KeyPair>>, Encryption> PARSED = new ConcurrentHashMap<>();
+    private static final Map<List<List<KeyPair>>, EncryptionKeys> PARSED = new ConcurrentHashMap<>();
 
     /** Returns the recipients that a manifest names. */
     static List<KeyPair> recipientsOf(Manifest backup) {
@@ -35,13 +35,13 @@ record NodeKeys(List<KeyPair> recipients, List<KeyPair> identities, ManifestSign
 
     /** Returns the repository that the process opens. */
     BackupRepository repository(MemoryStore store) {
-        Encryption encryption = PARSED.computeIfAbsent(List.of(recipients, identities), any -> parse());
+        EncryptionKeys encryption = PARSED.computeIfAbsent(List.of(recipients, identities), any -> parse());
         return new BackupRepository(TestRepository.MEMORY, store, signer, encryption);
     }
 
-    private Encryption parse() {
+    private EncryptionKeys parse() {
         String keyFile = identities.stream().map(key -> key.identity).collect(Collectors.joining("\n"));
-        return Encryption.of(
+        return EncryptionKeys.of(
                 new Recipients(recipients.stream().map(key -> key.recipient).toList()),
                 identities.isEmpty() ? Identities.NONE : Identities.parse(keyFile));
     }

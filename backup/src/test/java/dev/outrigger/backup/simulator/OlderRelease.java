@@ -6,10 +6,10 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.MarkerName;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.RunId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -45,9 +45,9 @@ final class OlderRelease {
     static void sweep(BackupRepository repository, SeriesId id) throws IOException, BadManifestException {
         PieceStore pieces = repository.pieces();
         List<SeriesId> series = List.of(id);
-        Set<SeriesFile.Member> listed = pieces.members(series);
-        Set<RunId> used = new HashSet<>();
-        for (SeriesFile.Member member : listed) {
+        Set<SeriesMarkName.Member> listed = pieces.members(series);
+        Set<PieceGroupId> used = new HashSet<>();
+        for (SeriesMarkName.Member member : listed) {
             Optional<Manifest> decided = repository.manifests().read(member.id());
             if (decided.isEmpty()) {
                 return;
@@ -59,7 +59,7 @@ final class OlderRelease {
         if (listed.containsAll(pieces.members(series))) {
             List<PieceName> unused = new ArrayList<>();
             pieces.forEach(series, (name, bytes) -> {
-                if (listed.contains(new SeriesFile.Member(id, name.writer())) && !used.contains(name.run())) {
+                if (listed.contains(new SeriesMarkName.Member(id, name.writer())) && !used.contains(name.run())) {
                     unused.add(name);
                 }
             });

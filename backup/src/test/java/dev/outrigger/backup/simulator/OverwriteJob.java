@@ -4,15 +4,15 @@ import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
-import dev.outrigger.backup.internal.operation.restore.DryRun;
+import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
-import dev.outrigger.backup.internal.operation.restore.RestoreJob;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
 import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
@@ -71,7 +71,7 @@ final class OverwriteJob extends SimulatedJob {
         try {
             new RestorePlans(plans)
                     .create(new RestorePlanner(context, keys.repository(place), (table, shard) -> true)
-                            .plan(restore, request, DryRun.METADATA));
+                            .plan(restore, request, DryRunDepth.METADATA));
             keys.requireKey(backup);
             return true;
         } catch (RejectedRequestException e) {
@@ -101,7 +101,7 @@ final class OverwriteJob extends SimulatedJob {
         tables.setListener(new Steps(true));
         MemoryPlanStore client = plans.newClient();
         client.setListener(new Steps(false));
-        RestoreJob job = new RestoreJob(context(tables, client), restore, location -> repository(store));
+        SingleNodeRestore job = new SingleNodeRestore(context(tables, client), restore, location -> repository(store));
         return () -> {
             if (plans.read(restore).isPresent()) {
                 if (isCanceled() && inNewProcess && isUnrecorded()) {
@@ -125,7 +125,7 @@ final class OverwriteJob extends SimulatedJob {
     }
 
     /** Runs an attempt as the task of a restore does. */
-    private List<RestoredTable> run(RestoreJob job, boolean last) throws IOException {
+    private List<RestoredTable> run(SingleNodeRestore job, boolean last) throws IOException {
         try {
             control().throwIfStopped();
             return job.run(control());
@@ -209,9 +209,9 @@ final class OverwriteJob extends SimulatedJob {
         try {
             TestTables tables = new TestTables(volume);
             if (plans.read(restore).isPresent()) {
-                requireTables(
-                        new RestoreJob(context(tables, plans), restore, location -> keys.repository(new MemoryStore()))
-                                .abort("the job has ended"));
+                requireTables(new SingleNodeRestore(
+                                context(tables, plans), restore, location -> keys.repository(new MemoryStore()))
+                        .abort("the job has ended"));
             }
             Map<?, ?> settled = tables.contents();
             OrphanedStaging.remove(tables, any -> false);

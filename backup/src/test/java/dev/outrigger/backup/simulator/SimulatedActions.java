@@ -12,7 +12,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
 import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
-import dev.outrigger.backup.internal.operation.deletion.GarbageCollection;
+import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.operation.deletion.MarkerCleanup;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -70,7 +70,7 @@ final class SimulatedActions {
             case 14 -> withdraw(node);
             case 19, 20, 21 -> backUpForRule(node);
             case 22, 23, 24, 25 -> useIncrementalBackup(node);
-            case 26, 27 -> scrub(node);
+            case 26, 27 -> verifyAll(node);
             case 28 -> sweepAsOlderRelease(node);
             case 29, 30 -> rot(node);
             case 31, 32 -> removeChangeRecord();
@@ -126,7 +126,7 @@ final class SimulatedActions {
             switch (choices.next(7)) {
                 case 0, 1 -> verify(node, id);
                 case 2 -> delete(node, id, choices.oneIn(8));
-                case 3 -> restore(new RehearsalJob(node, id, node.newProcess().newToken(), simulation, checks));
+                case 3 -> restore(new TestRestoreJob(node, id, node.newProcess().newToken(), simulation, checks));
                 case 4 -> overwrite(new OverwriteJob(node, backup, choices.next(3), simulation));
                 default -> restore(new RestoreJob(node, id, node.newProcess().newToken()));
             }
@@ -195,8 +195,8 @@ final class SimulatedActions {
         }
     }
 
-    void scrub(SimulatedNode node) {
-        simulation.attempt(new ScrubJob(node, simulation, checks));
+    void verifyAll(SimulatedNode node) {
+        simulation.attempt(new VerifyAllJob(node, simulation, checks));
     }
 
     private void sweepAsOlderRelease(SimulatedNode node) {
@@ -369,7 +369,7 @@ final class SimulatedActions {
     private static void collect(
             SimulatedNode node, BackupContext context, BackupRepository repository, Optional<BackupId> unfinished)
             throws IOException {
-        new GarbageCollection(context, repository.knowing(node.tombstones), node::stateOf, JobControl.NONE)
+        new LocationCleanup(context, repository.knowing(node.tombstones), node::stateOf, JobControl.NONE)
                 .run(unfinished);
     }
 

@@ -4,14 +4,14 @@ import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.Product;
-import dev.outrigger.backup.internal.node.cluster.LastLock;
+import dev.outrigger.backup.internal.node.cluster.LastReadLock;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
-import dev.outrigger.backup.internal.operation.deletion.WriterState;
+import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
@@ -36,13 +36,13 @@ final class SimulatedNode {
     final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
     private final Simulation simulation;
     private final RandomGenerator names;
-    private final Map<String, WriterState> jobs = new HashMap<>();
+    private final Map<String, LockOwnerState> jobs = new HashMap<>();
 
     /** The shards that this member of a cluster has written, by backup, table, recipients and series, the newest first. */
     private final Map<String, List<WrittenShard>> writtenShards = new HashMap<>();
 
     /** What the node remembers as a member. */
-    final LastLock lastLock = new LastLock();
+    final LastReadLock lastLock = new LastReadLock();
 
     /** What its next process starts with. */
     NodeKeys keys;
@@ -120,7 +120,7 @@ final class SimulatedNode {
                 new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")),
                 LibraryNames::unchanged,
                 in.knownFiles,
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
     }
 
     /** Returns the list of what this member has written for a table of a backup. */
@@ -131,20 +131,20 @@ final class SimulatedNode {
     }
 
     void begin(String job) {
-        jobs.put(job, WriterState.RUNNING);
+        jobs.put(job, LockOwnerState.RUNNING);
     }
 
     void end(String job) {
-        jobs.put(job, WriterState.ENDED);
+        jobs.put(job, LockOwnerState.ENDED);
     }
 
-    WriterState stateOf(String job) {
-        return jobs.getOrDefault(job, WriterState.UNKNOWN);
+    LockOwnerState stateOf(String job) {
+        return jobs.getOrDefault(job, LockOwnerState.UNKNOWN);
     }
 
     /** Tells whether a restore of this node has ended. */
     boolean hasEnded(BackupMarker restore) {
-        return restore.node().equals(id) && stateOf(restore.jobId().orElseThrow()) == WriterState.ENDED;
+        return restore.node().equals(id) && stateOf(restore.jobId().orElseThrow()) == LockOwnerState.ENDED;
     }
 
     @Override

@@ -90,7 +90,7 @@ final class SimulatedProcess implements MemoryStore.Hook {
 
     /** Returns whether the process verifies all backups. */
     boolean verifiesAll() {
-        return name.endsWith(ScrubJob.NAME);
+        return name.endsWith(VerifyAllJob.NAME);
     }
 
     void writesIn(Boot own) {

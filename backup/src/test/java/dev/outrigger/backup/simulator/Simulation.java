@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -203,7 +203,7 @@ final class Simulation {
     /** Plays the history. */
     void run() throws IOException {
         // The checks use the library too, and need no threads.
-        StoreWatch.scheduledBy(calls -> calls.forEach(Runnable::run)).run(() -> {
+        StoreWaitTracker.scheduledBy(calls -> calls.forEach(Runnable::run)).run(() -> {
             play();
             return true;
         });

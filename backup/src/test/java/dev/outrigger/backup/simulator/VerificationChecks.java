@@ -2,7 +2,7 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -27,7 +27,7 @@ final class VerificationChecks {
     private final Coverage coverage;
 
     /** When each result was stored, as the number of changes at the location. */
-    private final Map<VerificationName, Long> storedAt = new HashMap<>();
+    private final Map<VerificationRecordName, Long> storedAt = new HashMap<>();
 
     private final Map<SimulatedProcess, Reads> reads = new HashMap<>();
 
@@ -88,9 +88,9 @@ final class VerificationChecks {
                     return content;
                 }
                 boolean writes = StoreFaults.creates(operation) || operation == Operation.REPLACE;
-                Optional<VerificationName> result =
+                Optional<VerificationRecordName> result =
                         (writes || operation == Operation.DELETE) && !name.startsWith(Piece.DIRECTORY)
-                                ? VerificationName.of(new ObjectName(name))
+                                ? VerificationRecordName.of(new ObjectName(name))
                                 : Optional.empty();
                 if (result.isEmpty()) {
                     return hook.run(operation, name, step);
@@ -105,7 +105,7 @@ final class VerificationChecks {
         };
     }
 
-    private void check(VerificationName result, Reads own, boolean writes) {
+    private void check(VerificationRecordName result, Reads own, boolean writes) {
         Manifest backup = everCommitted.get(result.id());
         if (backup == null) {
             return;
@@ -118,7 +118,7 @@ final class VerificationChecks {
     }
 
     /** A result may be replaced only on the strength of what was read after it. */
-    private void requireOlder(VerificationName removed, Manifest backup, Reads own) {
+    private void requireOlder(VerificationRecordName removed, Manifest backup, Reads own) {
         for (Piece piece : damage.piecesOf(backup)) {
             if (own.hasPassed.contains(backup.id())
                     && own.times.getOrDefault(piece.toString(), Long.MAX_VALUE) < storedAt.get(removed)) {
@@ -129,7 +129,7 @@ final class VerificationChecks {
         }
     }
 
-    private void requireRead(VerificationName result, Manifest backup, Reads own) {
+    private void requireRead(VerificationRecordName result, Manifest backup, Reads own) {
         own.hasPassed.add(backup.id());
         List<String> pieces =
                 damage.piecesOf(backup).stream().map(Piece::toString).toList();
@@ -138,7 +138,7 @@ final class VerificationChecks {
             report("a verification passes a file that it has not read", result.file());
         } else if (!own.recent.containsAll(pieces)) {
             coverage.add(Coverage.Event.VERIFICATIONS_THAT_SHARE, 1);
-            if (result.outcome() != VerificationName.Outcome.VERIFIED_STORED) {
+            if (result.outcome() != VerificationRecordName.Outcome.VERIFIED_STORED) {
                 report("a verification records more than it has checked", result.file());
             }
             if (damage.seriesOf(backup).filter(own.damagedSeries::contains).isPresent()) {

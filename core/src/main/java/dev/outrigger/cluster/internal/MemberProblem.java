@@ -3,8 +3,8 @@ package dev.outrigger.cluster.internal;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.DetailSanitizer;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
@@ -94,7 +94,7 @@ public record MemberProblem(String reason, String message, String action, String
     public static List<MemberProblem> in(HealthReport report) {
         return reasons(report).stream()
                 .limit(MAX_PROBLEMS)
-                .map(reason -> of(reason, Explanation.of(report, reason)))
+                .map(reason -> of(reason, VerdictExplanation.of(report, reason)))
                 .toList();
     }
 
@@ -112,7 +112,7 @@ public record MemberProblem(String reason, String message, String action, String
         return reasons;
     }
 
-    private static MemberProblem of(String reason, Explanation explanation) {
+    private static MemberProblem of(String reason, VerdictExplanation explanation) {
         return new MemberProblem(
                 reason,
                 explanation.message(),

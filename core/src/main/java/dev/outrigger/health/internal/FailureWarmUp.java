@@ -79,7 +79,7 @@ public final class FailureWarmUp {
                 healthy
                         ? check(options, CheckStatus.HEALTHY, timedOut, Optional.empty())
                         : check(options, CheckStatus.HUNG, timedOut, Optional.of(new Pauses.Job(NAME, NAME))));
-        Progress progress = new Progress(0, OptionalLong.of(1), NAME);
+        StartupProgress progress = new StartupProgress(0, OptionalLong.of(1), NAME);
         return new HealthReport(
                 0,
                 Instant.EPOCH,

@@ -16,14 +16,15 @@ public record GateReport(
         boolean open,
         boolean hasBeenOpen,
         String reason,
-        Optional<Progress> progress,
+        Optional<StartupProgress> progress,
         Optional<String> libraryName) {
 
     /** The name that the library declares for the gate that operators close. */
     public static final String MAINTENANCE = "maintenance";
 
     /** Creates the report of a gate of the host. */
-    public GateReport(String name, boolean open, boolean hasBeenOpen, String reason, Optional<Progress> progress) {
+    public GateReport(
+            String name, boolean open, boolean hasBeenOpen, String reason, Optional<StartupProgress> progress) {
         this(name, open, hasBeenOpen, reason, progress, Optional.empty());
     }
 
@@ -48,7 +49,7 @@ public record GateReport(
         return new GateReport(newName, open, hasBeenOpen, reason, progress, libraryName);
     }
 
-    GateReport withProgress(Progress newProgress) {
+    GateReport withProgress(StartupProgress newProgress) {
         return new GateReport(name, open, hasBeenOpen, reason, Optional.of(newProgress), libraryName);
     }
 }

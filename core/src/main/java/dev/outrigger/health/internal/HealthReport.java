@@ -139,7 +139,8 @@ public record HealthReport(
         }
         for (CheckReport check : checks) {
             if (check.preventsReadiness() && check.excusedBy().isPresent()) {
-                String reason = Explanation.PAUSE + check.excusedBy().get().id();
+                String reason =
+                        VerdictExplanation.PAUSE + check.excusedBy().get().id();
                 if (!reasons.contains(reason)) {
                     reasons.add(reason);
                 }
@@ -184,10 +185,10 @@ public record HealthReport(
             }
         }
         if (!trafficRule.memberUp()) {
-            reasons.add(Explanation.MEMBER_NOT_UP);
+            reasons.add(VerdictExplanation.MEMBER_NOT_UP);
         }
         if (!shards.allowTraffic()) {
-            reasons.add(shards.atFault().quick().isEmpty() ? "shards" : Explanation.QUICK_SHARD);
+            reasons.add(shards.atFault().quick().isEmpty() ? "shards" : VerdictExplanation.QUICK_SHARD);
         }
         if (monitor != MonitorState.RUNNING) {
             reasons.add("monitor_stalled");
@@ -238,7 +239,7 @@ public record HealthReport(
     }
 
     /** Returns the progress of the first closed gate that reports one. */
-    public Optional<Progress> progress() {
+    public Optional<StartupProgress> progress() {
         for (GateReport gate : gates) {
             if (!gate.open() && gate.progress().isPresent()) {
                 return gate.progress();
@@ -256,7 +257,7 @@ public record HealthReport(
         for (CheckReport check : checks) {
             if (check.excusedBy().isPresent()) {
                 warnings.add("check:" + check.name() + ": it "
-                        + Explanation.excuse(check.excusedBy().get()));
+                        + VerdictExplanation.excuse(check.excusedBy().get()));
             }
         }
         if (shards.fault().isPresent()) {

@@ -43,7 +43,7 @@ final class LoggedCauses {
 
     /** Returns whether the check needs a new line. */
     private boolean update(CheckReport check, Duration uptime) {
-        String cause = Explanation.of(check).text();
+        String cause = VerdictExplanation.of(check).text();
         Line last = lines.get(check.name());
         if (last == null || last.status() != check.status()) { // The change of the status has its own line.
             lines.put(check.name(), new Line(check.status(), cause, uptime, FIRST_DELAY));

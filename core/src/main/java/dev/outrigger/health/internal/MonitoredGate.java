@@ -59,7 +59,7 @@ public final class MonitoredGate implements ReadinessGate {
 
     @Override
     public void progress(long done, long total, String phase) {
-        Progress progress = Progress.of(done, total, phase);
+        StartupProgress progress = StartupProgress.of(done, total, phase);
         synchronized (this) {
             state = state.withProgress(progress);
         }

@@ -139,7 +139,7 @@ final class ScheduledCheck implements CallSchedule {
 
     /** Passes a listener to the check, if that reports its changes. */
     void onChange(Runnable listener) {
-        if (check instanceof LibraryCheck library && library.delegate() instanceof WatchedCheck watched) {
+        if (check instanceof LibraryCheck library && library.delegate() instanceof NotifyingCheck watched) {
             watched.watch(listener);
         }
     }

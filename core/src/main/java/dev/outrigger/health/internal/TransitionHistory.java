@@ -65,8 +65,8 @@ final class TransitionHistory {
                     "health",
                     before.status().label(),
                     health.label(),
-                    Explanation.notHealthy(after, false),
-                    Explanation.notHealthy(after, true)));
+                    VerdictExplanation.notHealthy(after, false),
+                    VerdictExplanation.notHealthy(after, true)));
         }
         if (before.isReady() && !after.isReady()) {
             // A drain is on purpose.
@@ -77,8 +77,8 @@ final class TransitionHistory {
                     "ready",
                     "ready",
                     "not_ready",
-                    Explanation.notReady(after, false),
-                    Explanation.notReady(after, true)));
+                    VerdictExplanation.notReady(after, false),
+                    VerdictExplanation.notReady(after, true)));
         } else if (!before.isReady() && after.isReady()) {
             found.add(change(after, Level.INFO, "ready", "not_ready", "ready", "", ""));
         }
@@ -98,7 +98,7 @@ final class TransitionHistory {
         List<String> reasons = knownTrafficReasons(after);
         if (before.takesTraffic()
                 || (!after.isDraining() && !reasons.isEmpty() && !reasons.equals(knownTrafficReasons(before)))) {
-            String why = Explanation.refusesTraffic(after);
+            String why = VerdictExplanation.refusesTraffic(after);
             // A drain is on purpose. A node that is not ready and had no traffic either may still be starting, and its
             // faults have warnings of their own.
             boolean expected = after.isDraining() || (!before.takesTraffic() && !after.isReady());
@@ -137,7 +137,7 @@ final class TransitionHistory {
 
     /** Describes a check of a report, which had another status or another cause before. */
     static Transition ofCheck(HealthReport report, CheckStatus before, CheckReport check) {
-        Explanation explanation = Explanation.of(check);
+        VerdictExplanation explanation = VerdictExplanation.of(check);
         boolean isHealthy = check.status() == CheckStatus.HEALTHY;
         return new Transition(
                 report.time(),

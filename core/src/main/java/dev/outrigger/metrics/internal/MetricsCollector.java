@@ -9,7 +9,7 @@ import dev.outrigger.metrics.internal.collect.CollectionRun.Outcome;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.NamedSource;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
@@ -100,7 +100,7 @@ public final class MetricsCollector {
 
         void addAll(String source, Outcome outcome) {
             List<Family> collected = new ArrayList<>(outcome.families().size());
-            for (Collected each : outcome.families()) {
+            for (CollectionResult each : outcome.families()) {
                 if (each instanceof Family family) {
                     collected.add(family);
                 } else {

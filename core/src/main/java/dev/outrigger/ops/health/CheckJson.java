@@ -7,8 +7,8 @@ import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.internal.CheckOutcome;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.FailureCode;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.time.Duration;
@@ -76,7 +76,7 @@ final class CheckJson {
             json.field("paused_by", check.excusedBy().get().label());
         }
         if (full && check.degrades()) {
-            writeAction(json, Explanation.of(check));
+            writeAction(json, VerdictExplanation.of(check));
         }
     }
 
@@ -103,7 +103,7 @@ final class CheckJson {
                 : Optional.of(result.append(rest).toString().getBytes(ISO_8859_1));
     }
 
-    static void writeAction(JsonWriter json, Explanation explanation) {
+    static void writeAction(JsonWriter json, VerdictExplanation explanation) {
         explanation.action().ifPresent(action -> json.field("action", action));
         explanation.link().ifPresent(link -> json.field("link", link.toString()));
     }

@@ -2,10 +2,10 @@ package dev.outrigger.ops.health;
 
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.internal.CheckReport;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
-import dev.outrigger.health.internal.Progress;
+import dev.outrigger.health.internal.StartupProgress;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.shard.ShardCounts;
@@ -74,7 +74,7 @@ class HealthJson {
     private static void writeProblems(JsonWriter json, HealthReport report) {
         json.array("problems", list -> {
             for (String reason : report.reasons()) {
-                Explanation explanation = Explanation.of(report, reason);
+                VerdictExplanation explanation = VerdictExplanation.of(report, reason);
                 list.element(problem -> {
                     problem.field("reason", reason).field("message", explanation.message());
                     CheckJson.writeAction(problem, explanation);
@@ -126,7 +126,7 @@ class HealthJson {
     }
 
     private static void writeProgress(JsonWriter json, HealthReport report) {
-        Optional<Progress> progress = report.progress();
+        Optional<StartupProgress> progress = report.progress();
         if (progress.isEmpty()) {
             json.nullField("progress");
             return;

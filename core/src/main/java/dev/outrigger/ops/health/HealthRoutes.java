@@ -7,11 +7,11 @@ import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckRound;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
@@ -212,8 +212,8 @@ public final class HealthRoutes {
 
     /** Logs what the monitor cannot log itself. */
     private void logMonitor(HealthReport report) {
-        String reason =
-                "monitor_stalled: " + Explanation.of(report, "monitor_stalled").text();
+        String reason = "monitor_stalled: "
+                + VerdictExplanation.of(report, "monitor_stalled").text();
         switch (report.monitor()) {
             case RUNNING -> LOG.info("{}: the health monitor reports again", nodeId);
             case STALLED -> LOG.warn("{}: the node is not ready, and refuses traffic: {}", nodeId, reason);

@@ -1,8 +1,8 @@
 package dev.outrigger.ops.health;
 
 import dev.outrigger.health.internal.CheckReport;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.log.LogText;
 import java.util.List;
 import java.util.function.Predicate;
@@ -41,7 +41,8 @@ final class HealthText {
                         .append(" failed: ")
                         .append(
                                 detailLevel == DetailLevel.FULL
-                                        ? oneLine(Explanation.of(report, reason).text())
+                                        ? oneLine(VerdictExplanation.of(report, reason)
+                                                .text())
                                         : WITHHELD)
                         .append('\n'));
         return appendResult(text, title, report.isReady(), warnings);
@@ -79,7 +80,7 @@ final class HealthText {
     private static String reason(CheckReport check, DetailLevel detailLevel) {
         return switch (detailLevel) {
             case SUMMARY -> WITHHELD;
-            case FULL -> oneLine(Explanation.of(check).text());
+            case FULL -> oneLine(VerdictExplanation.of(check).text());
         };
     }
 

@@ -5,9 +5,9 @@ import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.internal.BuiltInReason;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.naming.NameKind;
 import dev.outrigger.ops.internal.LibraryRegistrar;
@@ -127,7 +127,7 @@ public final class NodeStatus {
             return join(first, ownMessage(), clusterMessage);
         }
         String reason = report.reasons().get(0);
-        String why = reason + ": " + Explanation.of(report, reason).message();
+        String why = reason + ": " + VerdictExplanation.of(report, reason).message();
         return join(first, leaveHasFailed ? StatusProblems.LEAVE_FAILED : why);
     }
 

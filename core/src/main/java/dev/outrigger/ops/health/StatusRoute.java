@@ -2,9 +2,9 @@ package dev.outrigger.ops.health;
 
 import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.OverallStatus;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Operation;
@@ -96,7 +96,7 @@ public final class StatusRoute implements Handler {
                 .field("takes_traffic", report.takesTraffic())
                 .strings("traffic_reasons", report.trafficReasons());
         if (!report.takesTraffic() && request.canSeeDetails()) {
-            json.field("traffic_message", Explanation.refusesTraffic(report));
+            json.field("traffic_message", VerdictExplanation.refusesTraffic(report));
         }
     }
 

@@ -11,8 +11,8 @@ import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.cluster.internal.ShardIds;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
-import dev.outrigger.health.internal.Explanation;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
@@ -153,7 +153,7 @@ public final class StatusText implements Handler {
         if (!report.takesTraffic()) {
             String why = switch (detailLevel) {
                 case SUMMARY -> String.join(", ", report.trafficReasons());
-                case FULL -> Explanation.refusesTraffic(report);
+                case FULL -> VerdictExplanation.refusesTraffic(report);
             };
             table.add("", pathPrefix + "/health/quick answers 503: " + why);
         }
@@ -212,7 +212,7 @@ public final class StatusText implements Handler {
         return check.name() + " is " + check.status().label()
                 + switch (detailLevel) {
                     case SUMMARY -> "";
-                    case FULL -> ": " + Explanation.of(check).message();
+                    case FULL -> ": " + VerdictExplanation.of(check).message();
                 };
     }
 
@@ -223,7 +223,7 @@ public final class StatusText implements Handler {
         int active = report.shards().counts().map(ShardCounts::active).orElse(0);
         return well
                 ? active + " here, all healthy"
-                : Explanation.of(report, "shards").message();
+                : VerdictExplanation.of(report, "shards").message();
     }
 
     /** Returns a duration as {@code 3h12m}, or in seconds below a minute. */

@@ -13,7 +13,7 @@ final class ExpositionBody implements BodyStream {
     private static final Problem ABORTED = Problem.busy(
             "This scrape was read too slowly, and newer scrapes need its memory. Try again, or use fewer scrapers.", 1);
 
-    private final OpenExpositions open;
+    private final ScrapeMemoryLimit open;
     private Optional<ByteBuffer> firstPiece;
     private long bytes;
 
@@ -21,7 +21,7 @@ final class ExpositionBody implements BodyStream {
     private volatile @Nullable Exposition exposition;
 
     /** @param firstPiece of the exposition, if it was written before */
-    ExpositionBody(Exposition exposition, Optional<ByteBuffer> firstPiece, OpenExpositions open) {
+    ExpositionBody(Exposition exposition, Optional<ByteBuffer> firstPiece, ScrapeMemoryLimit open) {
         this.exposition = exposition;
         this.firstPiece = firstPiece;
         this.open = open;

@@ -54,7 +54,7 @@ public final class MetricsRoute implements NonBlockingHandler {
     private final EventLoopScheduler timer;
     private final Set<MetricsFeature> features;
     private final MemoryWarning memory = new MemoryWarning();
-    private final OpenExpositions openExpositions = new OpenExpositions(memory);
+    private final ScrapeMemoryLimit openExpositions = new ScrapeMemoryLimit(memory);
     private volatile @Nullable AcceptedFormat latestFormat;
 
     /** Whether the latest scrape has timed out. */

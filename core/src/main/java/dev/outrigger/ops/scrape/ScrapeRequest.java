@@ -88,7 +88,7 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
      *
      * @param open gets the response if it is sent piece by piece
      */
-    Response render(MetricsSnapshot collected, OpenExpositions open) throws Exception {
+    Response render(MetricsSnapshot collected, ScrapeMemoryLimit open) throws Exception {
         if (open.isLatestSmall()) {
             Optional<Response> complete = complete(collected.render(format, filter), open);
             if (complete.isPresent()) {
@@ -101,7 +101,7 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
     }
 
     /** Returns the response, or nothing if the exposition is large. */
-    private Optional<Response> complete(Exposition exposition, OpenExpositions open) throws Exception {
+    private Optional<Response> complete(Exposition exposition, ScrapeMemoryLimit open) throws Exception {
         Optional<ByteBuffer> first = exposition.next();
         boolean compressed = gzip && first.map(ByteBuffer::remaining).orElse(0) >= MIN_GZIP_BYTES;
         ExpositionBody plain = new ExpositionBody(exposition, first, open);

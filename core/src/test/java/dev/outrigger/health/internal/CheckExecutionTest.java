@@ -208,14 +208,14 @@ class CheckExecutionTest {
         disk.setResult(HealthResult.unhealthy("gone"));
 
         monitor.runDueChecks();
-        assertThat(Explanation.of(monitor.check("disk")).message())
+        assertThat(VerdictExplanation.of(monitor.check("disk")).message())
                 .isEqualTo("The check fails now, but counts only after 3 failures in a row. gone.");
         monitor.advanceAndRun(Duration.ofSeconds(2));
-        assertThat(Explanation.of(monitor.check("disk")).message()).isEqualTo("gone");
+        assertThat(VerdictExplanation.of(monitor.check("disk")).message()).isEqualTo("gone");
 
         disk.setResult(HealthResult.healthy());
         monitor.advanceAndRun(Duration.ofSeconds(1));
-        assertThat(Explanation.of(monitor.check("disk")).message())
+        assertThat(VerdictExplanation.of(monitor.check("disk")).message())
                 .isEqualTo("The check passes now, but counts only after 2 passes in a row.");
     }
 
@@ -228,7 +228,7 @@ class CheckExecutionTest {
 
         monitor.runDueChecks();
 
-        assertThat(Explanation.of(monitor.check("disk")).text())
+        assertThat(VerdictExplanation.of(monitor.check("disk")).text())
                 .isEqualTo("The disk is full. Free space. See https://wiki/disk");
     }
 

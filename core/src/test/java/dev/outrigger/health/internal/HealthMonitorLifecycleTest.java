@@ -53,7 +53,8 @@ class HealthMonitorLifecycleTest {
     void progressIsReportedWithinASecondWhileTheGateIsClosed() {
         recovery.progress(3, 10, "replaying the log");
         monitor.advance(Duration.ofSeconds(1));
-        assertThat(monitor.report().progress()).contains(new Progress(3, OptionalLong.of(10), "replaying the log"));
+        assertThat(monitor.report().progress())
+                .contains(new StartupProgress(3, OptionalLong.of(10), "replaying the log"));
 
         recovery.open();
         assertThat(monitor.report().progress()).isEmpty();
@@ -64,7 +65,7 @@ class HealthMonitorLifecycleTest {
         recovery.progress(-3, -1, "counting");
         monitor.advance(Duration.ofSeconds(1));
 
-        assertThat(monitor.report().progress()).contains(new Progress(0, OptionalLong.empty(), "counting"));
+        assertThat(monitor.report().progress()).contains(new StartupProgress(0, OptionalLong.empty(), "counting"));
     }
 
     @Test

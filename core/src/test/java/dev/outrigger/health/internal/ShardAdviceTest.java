@@ -25,7 +25,7 @@ class ShardAdviceTest {
     }
 
     private static String message(ShardState... shards) {
-        return Explanation.of(polled(FakeShardProvider.of(shards)).report(), "shards")
+        return VerdictExplanation.of(polled(FakeShardProvider.of(shards)).report(), "shards")
                 .message();
     }
 
@@ -81,6 +81,6 @@ class ShardAdviceTest {
     }
 
     private static String advice(ManualMonitor monitor) {
-        return Explanation.of(monitor.report(), "shards").action().orElseThrow();
+        return VerdictExplanation.of(monitor.report(), "shards").action().orElseThrow();
     }
 }

@@ -229,7 +229,8 @@ class ShardPollerTest {
                 new ManualMonitor(HealthMonitor.builder().shards(shards).shardRule(ShardRule.oneAvailable()));
         monitor.runDueChecks();
         assertThat(monitor.report().reasons()).containsExactly("shards");
-        assertThat(Explanation.of(monitor.report(), "shards").message()).isEqualTo("no shard is open on this node");
+        assertThat(VerdictExplanation.of(monitor.report(), "shards").message())
+                .isEqualTo("no shard is open on this node");
         assertThat(monitor.report().takesTraffic()).isFalse();
 
         shards.total(0);

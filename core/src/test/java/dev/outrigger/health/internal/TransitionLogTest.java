@@ -81,7 +81,7 @@ class TransitionLogTest {
                 .contains(
                         "WARN node-1: check:disk is unhealthy: The disk is full. Free space.",
                         "WARN node-1: the node is degraded and not ready: check:disk: The disk is full.");
-        assertThat(Explanation.notReady(monitor.report(), false))
+        assertThat(VerdictExplanation.notReady(monitor.report(), false))
                 .isEqualTo("gate:restoring: A table is restored. check:disk: The disk is full. Free space.");
     }
 

@@ -63,7 +63,7 @@ final class ConfiguredChecks {
         JmxCheck exists = settings.read(
                         prefix + "mbeans",
                         AgentSettings.PATTERNS,
-                        text -> JmxCheck.of(PlatformServer.strictView(), AgentSettings.patterns(text)))
+                        text -> JmxCheck.of(PlatformMBeanView.strictView(), AgentSettings.patterns(text)))
                 .orElseThrow();
         JmxCheck check = withComparison(exists, settings, prefix);
         Optional<String> action = settings.read(prefix + "action", "what an operator should do", text -> text);
@@ -146,7 +146,7 @@ final class ConfiguredChecks {
         if (result.status() == HealthStatus.HEALTHY || isRefusal(result)) {
             return result;
         }
-        if (!PlatformServer.hostHasServer() && isMissing(exists)) {
+        if (!PlatformMBeanView.hostHasServer() && isMissing(exists)) {
             return result.withAction(whileMissing());
         }
         if (check.equals(exists)) {

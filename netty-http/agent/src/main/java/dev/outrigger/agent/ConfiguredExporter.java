@@ -59,7 +59,7 @@ final class ConfiguredExporter {
      * @throws IllegalArgumentException if a setting does not fit the file
      */
     void addTo(OpsSidecarBuilder sidecar) {
-        JmxSource source = JmxSource.of(PlatformServer.view(), "*:*").withRules(rules);
+        JmxSource source = JmxSource.of(PlatformMBeanView.view(), "*:*").withRules(rules);
         sidecar.metrics(source).metrics(ownSeries());
         if (!rules.excludeJvmMetrics()) {
             sidecar.metrics(JvmSeries.source(namesOf020));

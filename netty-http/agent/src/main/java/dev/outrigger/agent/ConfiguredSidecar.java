@@ -99,11 +99,11 @@ final class ConfiguredSidecar {
     private static JmxSource mbeans(Settings settings) {
         String expected = AgentSettings.PATTERNS + ", or none";
         List<String> patterns = new ArrayList<>(JVM_MBEANS);
-        JmxSource source = JmxSource.of(PlatformServer.view(), patterns.toArray(String[]::new));
+        JmxSource source = JmxSource.of(PlatformMBeanView.view(), patterns.toArray(String[]::new));
         for (String name : List.of("mbeans", "extra-mbeans")) {
             source = settings.read(name, expected, text -> {
                         patterns.addAll(List.of(AgentSettings.patterns(text)));
-                        return JmxSource.of(PlatformServer.view(), patterns.toArray(String[]::new));
+                        return JmxSource.of(PlatformMBeanView.view(), patterns.toArray(String[]::new));
                     })
                     .orElse(source);
         }

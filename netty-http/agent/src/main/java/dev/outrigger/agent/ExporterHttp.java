@@ -43,7 +43,7 @@ final class ExporterHttp {
         server.flatMap(keys -> keys.orWarn("threads", keys::mapping, "a mapping"))
                 .ifPresent(threads ->
                         List.of("minimum", "maximum", "keepAliveTime").forEach(threads::has));
-        Variables variables = new Variables(environment);
+        VariableExpansion variables = new VariableExpansion(environment);
         return new ExporterHttp(
                 server.filter(keys -> isOn(keys, "ssl")).map(keys -> ExporterTls.read(keys, variables)),
                 server.filter(keys -> isOn(keys, "authentication")).map(keys -> ExporterPassword.read(keys, variables)),

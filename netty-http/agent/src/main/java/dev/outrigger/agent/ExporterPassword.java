@@ -22,7 +22,7 @@ record ExporterPassword(String username, Predicate<String> isRight) {
     private static final String PLAIN = "plaintext";
 
     /** @throws IllegalArgumentException with file, line and cause */
-    static ExporterPassword read(YamlMapping server, Variables variables) {
+    static ExporterPassword read(YamlMapping server, VariableExpansion variables) {
         YamlMapping authentication =
                 server.mapping("authentication").orElseThrow(() -> server.expected("authentication", "basic below it"));
         for (String key : List.of("plugin", "customAuthenticator")) {
@@ -76,7 +76,7 @@ record ExporterPassword(String username, Predicate<String> isRight) {
         return password -> MessageDigest.isEqual(password.getBytes(UTF_8), expected.getBytes(UTF_8));
     }
 
-    private static Predicate<String> sha(YamlMapping basic, Variables variables, String algorithm, int bytes) {
+    private static Predicate<String> sha(YamlMapping basic, VariableExpansion variables, String algorithm, int bytes) {
         String salt = required(basic, "salt", basic.text("salt"));
         String digits = digits(basic, variables);
         // Version 1.0.1 of the exporter accepts a hash only without its leading zeros.
@@ -89,7 +89,8 @@ record ExporterPassword(String username, Predicate<String> isRight) {
     }
 
     /** The length of the key is that of the hash, since versions of the exporter disagree on the unit of {@code keyLength}. */
-    private static Predicate<String> pbkdf2(YamlMapping basic, Variables variables, String algorithm, int rounds) {
+    private static Predicate<String> pbkdf2(
+            YamlMapping basic, VariableExpansion variables, String algorithm, int rounds) {
         byte[] salt = required(basic, "salt", basic.text("salt")).getBytes(UTF_8);
         int iterations = basic.integer("iterations").orElse(rounds);
         if (iterations < 1) {
@@ -102,7 +103,7 @@ record ExporterPassword(String username, Predicate<String> isRight) {
                 .orElse(password -> false);
     }
 
-    private static String digits(YamlMapping basic, Variables variables) {
+    private static String digits(YamlMapping basic, VariableExpansion variables) {
         return required(basic, HASH, variables.text(basic, HASH)).strip().replace(":", "");
     }
 

@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
 
     /** @throws IllegalArgumentException with file, line and cause */
-    static ExporterTls read(YamlMapping server, Variables variables) {
+    static ExporterTls read(YamlMapping server, VariableExpansion variables) {
         YamlMapping ssl = server.mappingOrEmpty("ssl");
         Tls identity = ssl.hasValue("pem") ? pem(ssl) : keyStore(ssl, variables);
         List<UnaryOperator<Tls>> restrictions = new ArrayList<>();
@@ -90,7 +90,7 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
                 .orElseThrow(() -> keys.expected("filename", "a file that this user can read"));
     }
 
-    private static Tls keyStore(YamlMapping ssl, Variables variables) {
+    private static Tls keyStore(YamlMapping ssl, VariableExpansion variables) {
         Store store = Store.read(ssl, "keyStore", variables);
         YamlMapping certificate = ssl.mappingOrEmpty("certificate");
         Optional<String> alias = certificate.text("alias");
@@ -148,7 +148,7 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             this.content = content;
         }
 
-        static Store read(YamlMapping ssl, String name, Variables variables) {
+        static Store read(YamlMapping ssl, String name, VariableExpansion variables) {
             YamlMapping keys = ssl.mappingOrEmpty(name);
             String property = "javax.net.ssl." + name;
             String type = keys.text("type").orElseGet(() -> System.getProperty(property + "Type", "PKCS12"));

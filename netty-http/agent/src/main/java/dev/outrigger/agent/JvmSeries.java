@@ -131,7 +131,7 @@ final class JvmSeries {
 
         @Override
         public synchronized MetricSnapshots collect() {
-            if (registry == null && PlatformServer.exists()) {
+            if (registry == null && PlatformMBeanView.exists()) {
                 registry = new PrometheusRegistry();
                 JvmNativeMemoryMetrics.builder().register(registry);
             }

@@ -39,7 +39,7 @@ final class UnmatchedPatterns implements MetricsSource {
 
     /** Returns what to do about a pattern that still matches nothing, as the end of a sentence. */
     static String remedy() {
-        return PlatformServer.hostHasServer()
+        return PlatformMBeanView.hostHasServer()
                 ? AgentSettings.PATTERN_REMEDY
                 : "turn on JMX in the product, which has not created an MBean server. Some need -Dcom.sun.management.jmxremote for that.";
     }
@@ -57,7 +57,8 @@ final class UnmatchedPatterns implements MetricsSource {
     }
 
     private void lookUp(String pattern) {
-        HealthResult result = JmxCheck.of(PlatformServer.strictView(), pattern).check();
+        HealthResult result =
+                JmxCheck.of(PlatformMBeanView.strictView(), pattern).check();
         if (result.status() == HealthStatus.HEALTHY) {
             unmatched.remove(pattern);
             if (warned) {

@@ -23,7 +23,7 @@ final class ExporterPasswordTest {
     static ExporterPassword read(String keys) {
         return ExporterPassword.read(
                 ExporterServer.document(file(keys)).root().mapping("httpServer").orElseThrow(),
-                new Variables(Map.of()));
+                new VariableExpansion(Map.of()));
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * @param directoryModes empty if the backup has none
  */
 public record DirectorySchema(
-        List<String> emptyDirectories, Optional<TableModes> fileModes, Optional<TableModes> directoryModes) {
+        List<String> emptyDirectories, Optional<TableFileModes> fileModes, Optional<TableFileModes> directoryModes) {
 
     /** So that the metadata of the table stays below its limit, whatever the characters are. */
     private static final int MAX_CHARACTERS = 2 << 20;
@@ -37,8 +37,8 @@ public record DirectorySchema(
      */
     public static TableDescription describe(
             List<String> emptyDirectories,
-            TableModes.Recorder files,
-            TableModes.Recorder directories,
+            TableFileModes.Recorder files,
+            TableFileModes.Recorder directories,
             Consumer<String> omitted) {
         int fitting = 0;
         long characters = 0;
@@ -78,8 +78,8 @@ public record DirectorySchema(
             JsonObject json = JsonReader.object(schema, schema.length);
             return new DirectorySchema(
                     json.optionalStrings(EMPTY_DIRECTORIES).orElse(List.of()),
-                    json.optionalObject(FILE_MODES).map(TableModes::read),
-                    json.optionalObject(DIRECTORY_MODES).map(TableModes::read));
+                    json.optionalObject(FILE_MODES).map(TableFileModes::read),
+                    json.optionalObject(DIRECTORY_MODES).map(TableFileModes::read));
         } catch (JsonFormatException | IllegalArgumentException e) {
             throw new TableException(
                     "The backup lists the directories and modes of the table in a form that this version does"

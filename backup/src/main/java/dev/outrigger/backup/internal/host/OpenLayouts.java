@@ -61,8 +61,8 @@ public final class OpenLayouts implements TableLayout {
 
     /** Returns those of the tables that no node uses yet. */
     @Override
-    public List<MarkerFile> markerFiles() throws IOException {
-        List<MarkerFile> files = new ArrayList<>();
+    public List<RestoreMarkerFile> markerFiles() throws IOException {
+        List<RestoreMarkerFile> files = new ArrayList<>();
         for (TableLayout layout : all()) {
             if (layout.closedTables().stream().allMatch(ClosedTables::isUnused)) {
                 files.addAll(layout.markerFiles());

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.host;
 
 import static dev.outrigger.backup.internal.host.TableException.quoted;
-import static dev.outrigger.backup.internal.host.UnixFile.GROUP;
-import static dev.outrigger.backup.internal.host.UnixFile.OWNER;
-import static dev.outrigger.backup.internal.host.UnixFile.SETGID;
-import static dev.outrigger.backup.internal.host.UnixFile.STICKY;
+import static dev.outrigger.backup.internal.host.UnixFileAttributes.GROUP;
+import static dev.outrigger.backup.internal.host.UnixFileAttributes.OWNER;
+import static dev.outrigger.backup.internal.host.UnixFileAttributes.SETGID;
+import static dev.outrigger.backup.internal.host.UnixFileAttributes.STICKY;
 
 import dev.outrigger.backup.internal.base.disk.DiskSync;
 import dev.outrigger.backup.spi.StagedTable;
@@ -89,7 +89,9 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
         }
         Optional<Path> existing = replaced.filter(Files::isDirectory);
         boolean knowsModes = schema.directoryModes().isPresent() || existing.isPresent();
-        if (!knowsModes || !Files.isDirectory(root) || UnixFile.read(root).isEmpty()) {
+        if (!knowsModes
+                || !Files.isDirectory(root)
+                || UnixFileAttributes.read(root).isEmpty()) {
             return 0;
         }
         try (DiskSync diskSync = new DiskSync(root)) {
@@ -104,7 +106,7 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
     }
 
     private static Path resolve(Path table, String name) throws TableException {
-        Path directory = RestoredNames.resolve(table, name, "directory").normalize();
+        Path directory = RestorePathMapper.resolve(table, name, "directory").normalize();
         if (!directory.startsWith(table)) {
             throw new TableException("The backup lists the directory " + quoted(name)
                     + ", which is outside its table. No node writes that, so restore another backup, and check"
@@ -127,9 +129,9 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
         return FileVisitResult.CONTINUE;
     }
 
-    private void setMode(Path path, Optional<TableModes> modes) throws IOException {
+    private void setMode(Path path, Optional<TableFileModes> modes) throws IOException {
         String name = root.relativize(path).toString();
-        UnixFile staged = UnixFile.read(path).orElseThrow();
+        UnixFileAttributes staged = UnixFileAttributes.read(path).orElseThrow();
         Optional<Integer> present = modeOfReplaced(name, staged);
         Optional<Integer> wanted = modes.map(recorded -> recorded.of(name)).or(() -> present);
         if (wanted.isEmpty()) {
@@ -141,20 +143,20 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
             return;
         }
         // Under systemd's RestrictSUIDSGID, no chmod may keep that bit.
-        if (UnixFile.tryChangeMode(path, mode)
-                || ((mode & SETGID) != 0 && UnixFile.tryChangeMode(path, mode & ~SETGID))) {
+        if (UnixFileAttributes.tryChangeMode(path, mode)
+                || ((mode & SETGID) != 0 && UnixFileAttributes.tryChangeMode(path, mode & ~SETGID))) {
             diskSync.add(name);
         } else {
             refused++;
         }
     }
 
-    private Optional<Integer> modeOfReplaced(String name, UnixFile staged) throws IOException {
+    private Optional<Integer> modeOfReplaced(String name, UnixFileAttributes staged) throws IOException {
         if (replaced.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return UnixFile.read(replaced.get().resolve(name))
+            return UnixFileAttributes.read(replaced.get().resolve(name))
                     .filter(staged::hasTypeOf)
                     .map(file -> file.modeFor(staged.group()));
         } catch (AccessDeniedException e) {
@@ -164,7 +166,7 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
         }
     }
 
-    private static int modeOf(UnixFile staged, int wanted, int present) {
+    private static int modeOf(UnixFileAttributes staged, int wanted, int present) {
         if (staged.isDirectory()) {
             return (staged.mode() & (SETGID | (wanted & present & GROUP))) | ((wanted | present) & STICKY) | OWNER;
         }

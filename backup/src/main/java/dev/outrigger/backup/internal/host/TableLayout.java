@@ -80,7 +80,7 @@ public interface TableLayout {
     }
 
     /** Returns where a restore may have left a marker. Lists a directory, but touches no entry of it and does not call the host. */
-    default List<MarkerFile> markerFiles() throws IOException {
+    default List<RestoreMarkerFile> markerFiles() throws IOException {
         return List.of();
     }
 

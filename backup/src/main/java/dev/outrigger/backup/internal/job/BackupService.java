@@ -11,8 +11,8 @@ import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
-import dev.outrigger.backup.internal.repository.Answer;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ParallelResult;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -157,9 +157,10 @@ public final class BackupService {
             throws IOException, RejectedRequestException {
         StoredManifests manifests = repository.manifests();
         // Most ids are new, which one round of requests shows. Only the lock of the job decides.
-        Answer<BackupId> latest = new Answer<>(() -> manifests.latest(clientId));
-        Answer<Boolean> isLocked = new Answer<>(() -> repository.locks().isLocked(clientId));
-        Answer<Boolean> isDecided = new Answer<>(
+        ParallelResult<BackupId> latest = new ParallelResult<>(() -> manifests.latest(clientId));
+        ParallelResult<Boolean> isLocked =
+                new ParallelResult<>(() -> repository.locks().isLocked(clientId));
+        ParallelResult<Boolean> isDecided = new ParallelResult<>(
                 () -> repository.stat(new BackupNames(clientId).manifest()).isPresent());
         repository.requests().all(latest, isLocked, isDecided);
         BackupId last = latest.get();

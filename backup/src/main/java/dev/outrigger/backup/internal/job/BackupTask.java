@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupSnapshots;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
-import dev.outrigger.backup.internal.operation.deletion.WriterState;
+import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
@@ -36,8 +36,8 @@ public final class BackupTask extends JobAttempt {
 
     private final BackupRequest request;
     private final TableWriter writer;
-    private final WaitingBackups waiting;
-    private final MaintenanceService maintenance;
+    private final WaitingBackupSnapshots waiting;
+    private final StoredBackupService maintenance;
     private final Optional<ClearTextGuard> guard;
     private final Optional<String> whyLate;
     private final BackupTurn turn;
@@ -50,8 +50,8 @@ public final class BackupTask extends JobAttempt {
             JobServices services,
             TaskControl control,
             TableWriter writer,
-            WaitingBackups waiting,
-            MaintenanceService maintenance,
+            WaitingBackupSnapshots waiting,
+            StoredBackupService maintenance,
             Optional<ClearTextGuard> guard,
             Optional<String> whyLate) {
         super(services, control);
@@ -81,7 +81,7 @@ public final class BackupTask extends JobAttempt {
             throw late;
         }
         BackupSnapshots snapshots = waiting.resume(control.task().id());
-        BackupOutcome outcome = new RestoreSpace(services, control.task().id()).addWarning(write(snapshots));
+        BackupOutcome outcome = new RestoreSpaceCheck(services, control.task().id()).addWarning(write(snapshots));
         BackupResult result = BackupResult.of(outcome, control.task().id(), snapshots.statistics());
         if (outcome.outcome() == JobOutcome.FAILED) {
             throw failed(SavedOutcome.ended(result.encode()), describeFailure(outcome));
@@ -116,7 +116,7 @@ public final class BackupTask extends JobAttempt {
                 BackupRepository repository = services.repositories().open(request.location(), control)) {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
-            attempt.avoidSeriesOf(job -> maintenance.writerState(job) == WriterState.UNKNOWN);
+            attempt.avoidSeriesOf(job -> maintenance.writerState(job) == LockOwnerState.UNKNOWN);
             // Does not retry, because this call holds a lock that routes and health checks need.
             attempt.stampWith(services.replacement()
                     .beforeBackup(
@@ -225,7 +225,7 @@ public final class BackupTask extends JobAttempt {
                 at(repository).abort();
             } catch (IOException | RejectedRequestException | RuntimeException | Error e) {
                 LOG.warn("Some files of backup {} may remain; a cleanup removes them later", request.id(), e);
-                JobServices.followUp(request.location(), maintenance::submitGcLater);
+                JobServices.followUp(request.location(), maintenance::submitCleanupLater);
             }
         }
         return Optional.empty();

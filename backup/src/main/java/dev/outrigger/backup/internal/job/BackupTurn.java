@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The part of one backup attempt in the {@link JobOrder}: it waits for restores, and goes on only while it has its claim. */
+/** The part of one backup attempt in the {@link BackupRestoreOrder}: it waits for restores, and goes on only while it has its claim. */
 final class BackupTurn implements RestoreFence {
 
-    private final JobOrder order;
+    private final BackupRestoreOrder order;
     private final BackupClaims claims;
     private final TaskQueue queue;
     private final TaskControl control;

@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.DamageListener;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.log.Log;
@@ -40,7 +40,7 @@ public final class DamageReporter implements DamageListener {
     /** Handles one report at a time, so that shards which fail together do not store the same damage twice. */
     @Override
     public void damaged(Location location, BackupId backup, BackupFile file, Damage damage) {
-        StoreWatch.current().call(() -> {
+        StoreWaitTracker.current().call(() -> {
             synchronized (locks.computeIfAbsent(location, any -> new Object())) {
                 store(location, backup, file.name(), damage);
                 return true;

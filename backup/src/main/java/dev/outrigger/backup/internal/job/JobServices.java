@@ -4,13 +4,13 @@ import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
-import dev.outrigger.backup.internal.operation.replacement.FilledTables;
-import dev.outrigger.backup.internal.operation.replacement.Replacement;
+import dev.outrigger.backup.internal.operation.replacement.EmptiedDataDetector;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.store.Location;
@@ -31,12 +31,12 @@ public record JobServices(
         TaskQueue queue,
         BackupPolicies policies,
         BackupMetrics metrics,
-        RestoreGate restoreGate,
-        JobOrder order,
-        Replacement replacement,
+        RestoreReadinessGate restoreGate,
+        BackupRestoreOrder order,
+        ReplacementService replacement,
         ToolRestores toolRestores,
-        FilledTables filledTables,
-        Outages outages,
+        EmptiedDataDetector filledTables,
+        OutageTracker outages,
         boolean hasRate,
         LongSupplier nanoTime) {
 
@@ -46,8 +46,8 @@ public record JobServices(
         return new RestorePlans(restore.plans());
     }
 
-    public RestoreProtection protection() {
-        return new RestoreProtection(backup, repositories, replacement);
+    public RestoreSourceProtection protection() {
+        return new RestoreSourceProtection(backup, repositories, replacement);
     }
 
     /** Records the follow-up of an ended job. Its failure does not change the result of that job; the next start repeats the follow-up. */

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.operation.restore.DryRun;
+import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePreview;
@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.operation.restore.RestoredTable;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
@@ -113,10 +113,10 @@ public final class RestoreService {
             marked.add(stored.backup());
             services.protection().begin(repository, stored.backup(), restore, Optional.empty());
             RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
-            RestorePlan plan = planner.plan(restore, stored, DryRun.METADATA);
+            RestorePlan plan = planner.plan(restore, stored, DryRunDepth.METADATA);
             return new Planned(planner, plan, planner.warnings(plan));
         } catch (Exception e) {
-            if (!StoreWatch.current().hasEnded()) {
+            if (!StoreWaitTracker.current().hasEnded()) {
                 unmark.run();
             }
             throw e;
@@ -135,13 +135,13 @@ public final class RestoreService {
     }
 
     /** Checks a restore without running it. */
-    public CheckedRestore dryRun(RestoreRequest request, DryRun depth) throws Exception {
+    public CheckedRestore dryRun(RestoreRequest request, DryRunDepth depth) throws Exception {
         return services.repositories()
                 .checks()
                 .run(request.location(), StoreChecks.TIMEOUT, () -> check(request, depth), () -> {});
     }
 
-    private CheckedRestore check(RestoreRequest request, DryRun depth) throws Exception {
+    private CheckedRestore check(RestoreRequest request, DryRunDepth depth) throws Exception {
         try (BackupRepository repository = services.repositories().open(request.location())) {
             RestoreRequest stored = requireBackup(request, repository);
             RestorePlanner planner = new RestorePlanner(services.restore(), repository, coordinator);
@@ -192,7 +192,7 @@ public final class RestoreService {
             return false;
         }
         List<Task> jobs = Stream.of(
-                        RestoreTask.jobs(services.queue(), restore), RehearsalTask.jobs(services.queue(), marker))
+                        RestoreTask.jobs(services.queue(), restore), TestRestoreTask.jobs(services.queue(), marker))
                 .flatMap(List::stream)
                 .toList();
         return jobs.isEmpty()

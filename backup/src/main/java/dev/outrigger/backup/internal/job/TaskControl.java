@@ -6,9 +6,9 @@ import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException.Reason;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
@@ -31,7 +31,7 @@ public final class TaskControl implements JobControl {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final TaskContext context;
-    private final StoreWatch watch = StoreWatch.current();
+    private final StoreWaitTracker watch = StoreWaitTracker.current();
     private final Listener listener;
     private final BooleanSupplier valid;
     private final JobProgress progress; // guarded by itself
@@ -96,7 +96,7 @@ public final class TaskControl implements JobControl {
     }
 
     /** Lets this attempt repeat requests during an outage, unless the job may not wait any more. Called before the attempt runs. */
-    public void retryDuring(Outages outages) {
+    public void retryDuring(OutageTracker outages) {
         if (mayWait()) {
             retries = outages.retries(this);
         }
@@ -124,7 +124,7 @@ public final class TaskControl implements JobControl {
     }
 
     @Override
-    public StoreWatch watch() {
+    public StoreWaitTracker watch() {
         return watch;
     }
 

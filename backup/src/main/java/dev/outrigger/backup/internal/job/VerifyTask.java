@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.operation.verify.ResultWriter;
-import dev.outrigger.backup.internal.operation.verify.Scrub;
+import dev.outrigger.backup.internal.operation.verify.VerifyAll;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Verifies one backup, or all at a location. A damaged backup is a result of the task, not a failure. */
-public final class VerifyTask extends MaintenanceTask {
+public final class VerifyTask extends StoredBackupTask {
 
     public static final String TYPE = "verify";
 
@@ -56,7 +56,7 @@ public final class VerifyTask extends MaintenanceTask {
 
     @Override
     TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
-        return request instanceof MaintenanceRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
+        return request instanceof StoredBackupRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
     }
 
     private TaskResult verify(BackupId backup, BackupRepository repository)
@@ -81,8 +81,8 @@ public final class VerifyTask extends MaintenanceTask {
     private TaskResult verifyAll(BackupRepository repository) throws IOException {
         List<BackupVerifier.Verified> verified = new ArrayList<>();
         try {
-            Scrub scrub = new Scrub(context, repository, verified::add, control);
-            Scrub.Result result = runOrResume(scrub);
+            VerifyAll verifyAll = new VerifyAll(context, repository, verified::add, control);
+            VerifyAll.Result result = runOrResume(verifyAll);
             if (!services.hasRate()) {
                 summary.recordRead(result.unpackedBytes(), result.unpackTime(), false);
             }
@@ -101,14 +101,14 @@ public final class VerifyTask extends MaintenanceTask {
     }
 
     /** The first attempt saves when it began. An operator's retry drops that, since files may have been repaired. */
-    private Scrub.Result runOrResume(Scrub scrub) throws IOException {
+    private VerifyAll.Result runOrResume(VerifyAll verifyAll) throws IOException {
         Instant now = context.clock().instant();
         Optional<String> began = control.task().saved();
         if (began.isPresent()) {
-            return scrub.resume(Instant.parse(began.get()), now);
+            return verifyAll.resume(Instant.parse(began.get()), now);
         }
         control.save(now.toString());
-        return scrub.run();
+        return verifyAll.run();
     }
 
     /** Writes the warnings. An unreadable backup gets none, because its findings have their own remedy. */
@@ -133,7 +133,7 @@ public final class VerifyTask extends MaintenanceTask {
         verified.others().forEach(summary::recordDamage);
     }
 
-    private static void write(JsonWriter json, Scrub.Result result) {
+    private static void write(JsonWriter json, VerifyAll.Result result) {
         int maxFindings = MAX_FINDINGS / Math.max(1, Math.min(result.damaged().size(), MAX_FINDINGS));
         json.field("backups", result.backups())
                 .field("fine", result.fine())

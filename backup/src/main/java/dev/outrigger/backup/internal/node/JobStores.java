@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node;
 import dev.outrigger.backup.internal.job.queue.FileTaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
-import dev.outrigger.backup.internal.operation.replacement.ReplacementFile;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.operation.restore.FilePlanStore;
 import dev.outrigger.backup.internal.operation.restore.MonitoredPlanStore;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param toolRestores stores what the node has learned of restores by the backup tool
  */
 public record JobStores(
-        TaskStore tasks, MonitoredPlanStore plans, ReplacementFile replacement, ToolRestores toolRestores)
+        TaskStore tasks, MonitoredPlanStore plans, ReplacementStateFile replacement, ToolRestores toolRestores)
         implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
@@ -49,15 +49,15 @@ public record JobStores(
      */
     public static JobStores open(Path state, Optional<PlanStore> hostPlans, Instant now) throws IOException {
         // Before the store of tasks has its first file, so that a crash does not make a new directory look used.
-        Optional<ReplacementFile> created =
-                isUsed(state.resolve(TASKS)) ? Optional.empty() : Optional.of(ReplacementFile.create(state, now));
+        Optional<ReplacementStateFile> created =
+                isUsed(state.resolve(TASKS)) ? Optional.empty() : Optional.of(ReplacementStateFile.create(state, now));
         TaskStore tasks = openTasks(state.resolve(TASKS));
         try {
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
             return new JobStores(
                     tasks,
                     new MonitoredPlanStore(plans),
-                    created.orElseGet(() -> ReplacementFile.open(state)),
+                    created.orElseGet(() -> ReplacementStateFile.open(state)),
                     ToolRestores.open(state));
         } catch (IOException | RuntimeException e) {
             tasks.close();

@@ -4,9 +4,9 @@ import dev.outrigger.backup.internal.job.BackupClaim;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskControl;
-import dev.outrigger.backup.internal.operation.restore.RestoreJob;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
@@ -23,11 +23,11 @@ final class LocalRestoreTask extends RestoreTask {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final RestoreJob job;
+    private final SingleNodeRestore job;
 
     LocalRestoreTask(JobServices services, TaskContext task) {
         super(services, new TaskControl(task, new Transfers(services)));
-        this.job = new RestoreJob(services.restore(), restore, services.repositories(), this::warn);
+        this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn);
         control.retryDuring(services.outages());
     }
 

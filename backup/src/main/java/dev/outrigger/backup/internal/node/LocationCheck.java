@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 
 /**
  * The check {@code backup-locations}: tells whether a backup could be written now, before the first one needs it. Not critical, since the node
- * serves its data all the same. Each call starts the {@linkplain LocationTrial trials} that are due. Safe for use by many threads.
+ * serves its data all the same. Each call starts the {@linkplain LocationWriteCheck trials} that are due. Safe for use by many threads.
  */
 public final class LocationCheck implements HealthCheck {
 
@@ -30,7 +30,7 @@ public final class LocationCheck implements HealthCheck {
     /** Enough for a directory, and well below the timeout of the check. The next call has the result of a slower trial. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    private final List<LocationTrial> trials;
+    private final List<LocationWriteCheck> trials;
     private final BooleanSupplier started;
 
     /**
@@ -43,11 +43,11 @@ public final class LocationCheck implements HealthCheck {
             Collection<Location> locations,
             Predicate<Location> onlyRead,
             JobServices services,
-            BackupHistory history,
+            UsedLocations history,
             BooleanSupplier started) {
         this.trials = locations.stream()
                 .distinct()
-                .map(location -> new LocationTrial(
+                .map(location -> new LocationWriteCheck(
                         location, onlyRead.test(location), services.repositories(), history, services.nanoTime()))
                 .toList();
         this.started = started;
@@ -56,14 +56,14 @@ public final class LocationCheck implements HealthCheck {
     @Override
     public HealthResult check() {
         if (started.getAsBoolean()) {
-            trials.forEach(LocationTrial::startIfDue);
+            trials.forEach(LocationWriteCheck::startIfDue);
         }
         BackgroundCall.join(calls(), PATIENCE);
         List<String> failures = new ArrayList<>();
         Set<String> actions = new LinkedHashSet<>();
         List<String> notes = new ArrayList<>();
-        for (LocationTrial trial : trials) {
-            Optional<LocationTrial.Finding> finding = trial.finding();
+        for (LocationWriteCheck trial : trials) {
+            Optional<LocationWriteCheck.Finding> finding = trial.finding();
             if (finding.isEmpty()) {
                 notes.add(trial.location() + " is not tried yet.");
                 continue;
@@ -84,7 +84,7 @@ public final class LocationCheck implements HealthCheck {
 
     /** Called when a request has failed because of a location. The next call of the check tries them again. Does not block. */
     public void requestFailed() {
-        trials.forEach(LocationTrial::requestFailed);
+        trials.forEach(LocationWriteCheck::requestFailed);
     }
 
     /**
@@ -100,6 +100,6 @@ public final class LocationCheck implements HealthCheck {
     }
 
     private List<? extends BackgroundCall<?>> calls() {
-        return trials.stream().map(LocationTrial::call).toList();
+        return trials.stream().map(LocationWriteCheck::call).toList();
     }
 }

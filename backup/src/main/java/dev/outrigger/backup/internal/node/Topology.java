@@ -3,14 +3,14 @@ package dev.outrigger.backup.internal.node;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.RehearsalTask;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
-import dev.outrigger.backup.internal.job.schedule.LatestBackups;
+import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
 import dev.outrigger.backup.internal.node.http.JobResponse;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
-import dev.outrigger.backup.internal.operation.replacement.OtherMembers;
+import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
@@ -38,7 +38,7 @@ public interface Topology {
             return Optional.empty();
         }
 
-        Topology create(JobServices services, LatestBackups latest);
+        Topology create(JobServices services, LatestBackupOutcomes latest);
     }
 
     TableWriter tableWriter();
@@ -46,18 +46,18 @@ public interface Topology {
     /** Returns who counts what the job of a backup reports as transferred. */
     TaskControl.Listener backupTransfers();
 
-    RehearsalTask.Rehearsal rehearsal();
+    TestRestoreTask.TestRestore testRestore();
 
-    /** Tells which shards this node rehearses. */
-    RestorePlanner.LocalShards rehearsedShards();
+    /** Tells which shards this node tests. */
+    RestorePlanner.LocalShards testedShards();
 
     RestoreService.Coordinator restores();
 
     BackupScheduler newScheduler(BackupService backups);
 
     /** Returns the other members of the cluster. */
-    default OtherMembers otherMembers() {
-        return OtherMembers.NONE;
+    default NewClusterQuery otherMembers() {
+        return NewClusterQuery.NONE;
     }
 
     /** Tells whether the search for older backups may begin as soon as the jobs start. A member must first meet the others. */

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -86,11 +86,11 @@ public final class BackupCommit {
     public Manifest abort(String by) throws IOException, BadManifestException {
         Manifest tombstone = tombstone(ManifestStatus.ABORTED);
         return commit(tombstone.withDeletion(
-                Optional.of(new Deletion(tombstone.timestamp(), context.nodeId(), Optional.of(by)))));
+                Optional.of(new TombstoneDetails(tombstone.timestamp(), context.nodeId(), Optional.of(by)))));
     }
 
     /** Deletes the backup, with one write. The tombstone lists the same files. */
-    public void delete(Manifest manifest, Deletion deletion) throws IOException {
+    public void delete(Manifest manifest, TombstoneDetails deletion) throws IOException {
         replace(manifest.withStatus(ManifestStatus.DELETING).withDeletion(Optional.of(deletion)));
     }
 
@@ -98,11 +98,11 @@ public final class BackupCommit {
      * Deletes a backup whose manifest is unreadable. If only the signature is wrong, the tombstone keeps the list of files, which cannot name
      * files of another backup. Otherwise the list is empty. An existing tombstone is signed again.
      */
-    public void deleteUnreadable(Deletion deletion) throws IOException {
+    public void deleteUnreadable(TombstoneDetails deletion) throws IOException {
         replaceUnreadable(Optional.of(deletion));
     }
 
-    private void replaceUnreadable(Optional<Deletion> deletion) throws IOException {
+    private void replaceUnreadable(Optional<TombstoneDetails> deletion) throws IOException {
         Optional<Manifest> unsigned;
         try {
             unsigned = new StoredManifests(store, ManifestSigner.NONE).readOrMalformed(id);
@@ -120,7 +120,7 @@ public final class BackupCommit {
      *
      * @param deletion what the tombstone has recorded so far
      */
-    public void finishDeletion(Optional<Deletion> deletion) throws IOException {
+    public void finishDeletion(Optional<TombstoneDetails> deletion) throws IOException {
         replace(tombstone(ManifestStatus.DELETED).withDeletion(deletion));
     }
 

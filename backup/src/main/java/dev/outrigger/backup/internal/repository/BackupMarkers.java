@@ -44,7 +44,7 @@ public final class BackupMarkers {
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
-            // A garbage collection may have removed the unfinished file, as if a dead process had left it.
+            // A cleanup may have removed the unfinished file, as if a dead process had left it.
             store.replace(marker.name().file(), marker.encode());
         }
     }
@@ -190,16 +190,16 @@ public final class BackupMarkers {
     }
 
     private List<MarkerName> list(Set<BackupId> ids) throws IOException {
-        return new Records(store).list(MarkerName.class, ids);
+        return new RecordFiles(store).list(MarkerName.class, ids);
     }
 
     /** Removes a marker, if it exists. */
     public void remove(MarkerName name) throws IOException {
-        new Records(store).remove(List.of(name));
+        new RecordFiles(store).remove(List.of(name));
     }
 
     /** Removes all markers of a backup that does not exist any more. */
     public void removeAll(BackupId id) throws IOException {
-        new Records(store).remove(list(Set.of(id)));
+        new RecordFiles(store).remove(list(Set.of(id)));
     }
 }

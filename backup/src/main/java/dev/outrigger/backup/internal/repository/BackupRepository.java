@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.repository.context.RejectedRequestException
 import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
-import dev.outrigger.backup.internal.repository.pieces.StoredFile;
+import dev.outrigger.backup.internal.repository.pieces.StoredFileReader;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
@@ -43,20 +43,20 @@ public final class BackupRepository implements AutoCloseable {
     private final Location location;
     private final ObjectStore store;
     private final ManifestSigner signer;
-    private final Encryption encryption;
+    private final EncryptionKeys encryption;
     private final DataFiles files;
-    private final UnwrittenMarks unwrittenMarks;
+    private final PendingDamageMarks unwrittenMarks;
     private final RecentChangeRecords writtenChanges;
     private final KnownTombstones tombstones;
 
     /** @param store at the location; closed with the repository */
-    public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, Encryption encryption) {
+    public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, EncryptionKeys encryption) {
         this(
                 location,
                 store,
                 signer,
                 encryption,
-                new UnwrittenMarks(),
+                new PendingDamageMarks(),
                 new RecentChangeRecords(),
                 new KnownTombstones(Duration.ZERO));
     }
@@ -65,8 +65,8 @@ public final class BackupRepository implements AutoCloseable {
             Location location,
             ObjectStore store,
             ManifestSigner signer,
-            Encryption encryption,
-            UnwrittenMarks unwrittenMarks,
+            EncryptionKeys encryption,
+            PendingDamageMarks unwrittenMarks,
             RecentChangeRecords writtenChanges,
             KnownTombstones tombstones) {
         this.tombstones = tombstones;
@@ -108,7 +108,7 @@ public final class BackupRepository implements AutoCloseable {
     /** Receives the files of a listing, one after another. */
     @FunctionalInterface
     public interface Visitor {
-        void visit(RepositoryFile file, StoredObject object) throws IOException;
+        void visit(RepositoryFileName file, StoredObject object) throws IOException;
     }
 
     public Location location() {
@@ -158,8 +158,8 @@ public final class BackupRepository implements AutoCloseable {
         return new StoredManifests(store, signer);
     }
 
-    public ListedManifests listedManifests() {
-        return new ListedManifests(location, store, signer, tombstones);
+    public ManifestBatchReader listedManifests() {
+        return new ManifestBatchReader(location, store, signer, tombstones);
     }
 
     /** Returns the manifests that this node could have signed itself. What it copies from one of them gets its signature. */
@@ -171,8 +171,8 @@ public final class BackupRepository implements AutoCloseable {
         return new PieceStore(store, signer);
     }
 
-    public ArchivedPieces archivedPieces() throws IOException {
-        return new ArchivedPieces(store.pieces(), pieces());
+    public ColdStoragePieces archivedPieces() throws IOException {
+        return new ColdStoragePieces(store.pieces(), pieces());
     }
 
     /** Writes the mark that ends a series. If that fails, {@link #hasEnded} tries again. */
@@ -212,8 +212,8 @@ public final class BackupRepository implements AutoCloseable {
         return new WriterIndex(store);
     }
 
-    public Records records() {
-        return new Records(store);
+    public RecordFiles records() {
+        return new RecordFiles(store);
     }
 
     /** Returns the writes that decide whether a backup exists. */
@@ -243,7 +243,7 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Opens the stored bytes of a data file for reading, if it exists. */
     public Optional<InputStream> read(BackupFile file) throws IOException {
-        return StoredFile.of(store, file.name()).open(file.bytes());
+        return StoredFileReader.of(store, file.name()).open(file.bytes());
     }
 
     /**
@@ -267,8 +267,8 @@ public final class BackupRepository implements AutoCloseable {
      * @throws ArchivedObjectsException if some are archived; names them all
      */
     public List<Optional<StoredObject>> statReadable(List<BackupFile> files) throws IOException {
-        List<Optional<ObjectStatus>> found =
-                requests().map(files, file -> StoredFile.of(store, file.name()).status());
+        List<Optional<ObjectStatus>> found = requests()
+                .map(files, file -> StoredFileReader.of(store, file.name()).status());
         List<ObjectName> archived = found.stream()
                 .flatMap(Optional::stream)
                 .filter(ObjectStatus::archived)
@@ -305,12 +305,12 @@ public final class BackupRepository implements AutoCloseable {
     }
 
     /** Tells until when the store protects a file, if it exists and is locked. */
-    public Optional<Instant> lockedUntil(RepositoryFile file) throws IOException {
+    public Optional<Instant> lockedUntil(RepositoryFileName file) throws IOException {
         return store.protection(file.file()).flatMap(Protection::lockedUntil);
     }
 
     /** Returns when a file was written, by the clock of the store, if it exists. */
-    public Optional<Instant> modifiedAt(RepositoryFile file) throws IOException {
+    public Optional<Instant> modifiedAt(RepositoryFileName file) throws IOException {
         return store.modifiedAt(file.file());
     }
 
@@ -327,7 +327,7 @@ public final class BackupRepository implements AutoCloseable {
     }
 
     private static void visit(StoredObject object, Visitor visitor) throws IOException {
-        Optional<RepositoryFile> file = RepositoryFile.parse(object.name());
+        Optional<RepositoryFileName> file = RepositoryFileName.parse(object.name());
         if (file.isPresent()) {
             visitor.visit(file.get(), object);
         }

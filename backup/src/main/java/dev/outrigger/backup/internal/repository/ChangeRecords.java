@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
@@ -58,7 +58,7 @@ public final class ChangeRecords {
 
     private ChangeRecordName newName(ChangedFiles files, RandomGenerator random) throws IOException {
         WriterName writer = files.writer();
-        List<IndexEntry> entries = repository.index().entries(writer);
+        List<WriterIndexEntry> entries = repository.index().entries(writer);
         if (entries.stream().noneMatch(entry -> entry.id().equals(files.foundBy()))) {
             // A member may have been given another writer than its coordinator, whose rule would not see the record.
             writer = findWriter(files.foundBy()).orElse(writer);
@@ -68,12 +68,12 @@ public final class ChangeRecords {
             written.redirected(files.writer(), writer);
         }
         // The backup that has found the change has the new content, even if an earlier attempt of it had the old one.
-        List<IndexEntry> others = entries.stream()
+        List<WriterIndexEntry> others = entries.stream()
                 .filter(entry -> !entry.id().equals(files.foundBy()))
                 .toList();
         long earlier = others.stream()
                 .filter(entry -> entry.id().equals(files.earlier()))
-                .mapToLong(IndexEntry::sequence)
+                .mapToLong(WriterIndexEntry::sequence)
                 .max()
                 .orElse(0);
         return ChangeRecordName.create(writer, files.table(), earlier, WriterIndex.next(others), random);
@@ -82,7 +82,7 @@ public final class ChangeRecords {
     private Optional<WriterName> findWriter(BackupId id) throws IOException {
         List<String> writers = new ArrayList<>();
         repository.forEach((file, object) -> {
-            if (file instanceof IndexEntry entry && entry.id().equals(id)) {
+            if (file instanceof WriterIndexEntry entry && entry.id().equals(id)) {
                 writers.add(entry.writer());
             }
         });
@@ -126,7 +126,7 @@ public final class ChangeRecords {
         if (own.isPresent()) {
             return own;
         }
-        Records records = repository.records();
+        RecordFiles records = repository.records();
         try {
             return records.read(name, ChangeRecord.MAX_BYTES)
                     .flatMap(content -> ChangeRecord.decode(writer, content, repository.files()));

@@ -19,8 +19,8 @@ public record DamagedFile(ObjectName file, Optional<String> shardName, Damage da
     }
 
     /** Returns the state that is stored and counted. The list of a missing piece counts as a missing file. */
-    public FileState state() {
-        return damage.kind() == Damage.Kind.MISSING ? FileState.MISSING : FileState.CORRUPT;
+    public DamagedFileState state() {
+        return damage.kind() == Damage.Kind.MISSING ? DamagedFileState.MISSING : DamagedFileState.CORRUPT;
     }
 
     public String reason() {
@@ -39,8 +39,8 @@ public record DamagedFile(ObjectName file, Optional<String> shardName, Damage da
     }
 
     static DamagedFile read(JsonObject json) {
-        FileState state = FileState.valueOf(json.string("state").toUpperCase(Locale.ROOT));
-        Damage.Kind stated = state == FileState.MISSING ? Damage.Kind.MISSING : Damage.Kind.CORRUPT;
+        DamagedFileState state = DamagedFileState.valueOf(json.string("state").toUpperCase(Locale.ROOT));
+        Damage.Kind stated = state == DamagedFileState.MISSING ? Damage.Kind.MISSING : Damage.Kind.CORRUPT;
         return new DamagedFile(
                 new ObjectName(json.string("file")),
                 json.optionalString("shard_name"),

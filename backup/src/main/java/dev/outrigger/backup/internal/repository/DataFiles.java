@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.Damage;
@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.repository.pieces.StoredFile;
+import dev.outrigger.backup.internal.repository.pieces.StoredFileReader;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -40,10 +40,10 @@ public final class DataFiles {
     private static final int MAX_ENCRYPTION_BYTES = 64 << 10;
 
     private final ObjectStore store;
-    private final Encryption encryption;
+    private final EncryptionKeys encryption;
     private @Nullable Identities identities; // guarded by this
 
-    DataFiles(ObjectStore store, Encryption encryption) {
+    DataFiles(ObjectStore store, EncryptionKeys encryption) {
         this.store = store;
         this.encryption = encryption;
     }
@@ -91,8 +91,8 @@ public final class DataFiles {
     }
 
     /** Returns the keys for a view of the location, so that the host is still asked only once. */
-    Encryption sameKeys() {
-        return new Encryption(encryption.recipients(), this::identities);
+    EncryptionKeys sameKeys() {
+        return new EncryptionKeys(encryption.recipients(), this::identities);
     }
 
     private Identities identities(Recipients needed) {
@@ -141,7 +141,7 @@ public final class DataFiles {
         BackupFile file = table.metadata()
                 .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
         UnaryOperator<InputStream> decryption = decryption(file);
-        byte[] stored = StoredFile.of(store, file.name())
+        byte[] stored = StoredFileReader.of(store, file.name())
                 .read(TableMetadata.MAX_BYTES + MAX_ENCRYPTION_BYTES)
                 .orElseThrow(() -> new BadManifestException(Damage.missing(file.name())));
         if (!file.matches(stored.length, Sha256.of(stored))) {
@@ -177,7 +177,7 @@ public final class DataFiles {
     /** Reads every stored byte of a file, and tells whether it has the expected length and hash. Needs no key. */
     public boolean matchesHash(BackupFile file, TransferControl transferControl)
             throws IOException, InterruptedException {
-        Optional<InputStream> found = StoredFile.of(store, file.name()).open(file.bytes());
+        Optional<InputStream> found = StoredFileReader.of(store, file.name()).open(file.bytes());
         return found.isPresent() && file.matches(found.get(), transferControl);
     }
 }

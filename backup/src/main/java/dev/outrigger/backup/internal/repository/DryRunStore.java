@@ -21,7 +21,7 @@ import java.util.Set;
  * <p>It keeps no tombstones, since they could fill the memory. A dry cleanup does not remove old markers first, so the
  * marker of a finished restore still protects its backup.
  */
-final class DryRunStore extends ReadingStore {
+final class DryRunStore extends ReadForwardingStore {
 
     private static final int MAX_REMEMBERED = 20_000;
 

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * Removes data files and locks. Nobody else does. One rule makes that safe: a data file has one owner, and is removed only if that backup can
  * never name it again. So it does not matter how late a removal happens. Each method says why the rule holds for it.
  *
- * <p>A writer removes what it knows to have written. A garbage collection counts the files that it has found in the store. Used by one
+ * <p>A writer removes what it knows to have written. A cleanup counts the files that it has found in the store. Used by one
  * thread; removes several files at once, on other threads.
  */
 public final class FileRemoval {
@@ -157,7 +157,7 @@ public final class FileRemoval {
         return shards;
     }
 
-    /** Returns no shards if the metadata is unreadable. A garbage collection finds their archives, since they have no owner. */
+    /** Returns no shards if the metadata is unreadable. A cleanup finds their archives, since they have no owner. */
     private List<Integer> shardsIn(ObjectName metadata, TableName table) throws IOException {
         try {
             Optional<byte[]> document = store.read(metadata, TableMetadata.MAX_BYTES + 1);
@@ -195,7 +195,7 @@ public final class FileRemoval {
                 .flatMap(Manifest::files)
                 .map(BackupFile::name)
                 .toList();
-        collect(named, ListedObjects.findDataFiles(store, named));
+        collect(named, BatchObjectLookup.findDataFiles(store, named));
         StoredLocks locks = new StoredLocks(store, signer);
         ParallelRequests requests = ParallelRequests.of(store);
         List<Boolean> locked = requests.map(tombstones, tombstone -> locks.isLocked(tombstone.id()));
@@ -235,9 +235,9 @@ public final class FileRemoval {
      * Collects a file if every backup that can have written it is decided, and does not name it. Returns who may need it. The file may stay
      * until {@link #finishOwnerless}.
      */
-    public FileOwners.Owner collectIfOwnerless(DataFileName file, FileOwners owners) throws IOException {
-        FileOwners.Owner owner = owners.of(file.file(), file);
-        if (owner == FileOwners.Owner.NOBODY) {
+    public OrphanFinder.Owner collectIfOwnerless(DataFileName file, OrphanFinder owners) throws IOException {
+        OrphanFinder.Owner owner = owners.of(file.file(), file);
+        if (owner == OrphanFinder.Owner.NOBODY) {
             ownerless.add(file.file());
             if (ownerless.size() == MAX_OWNERLESS) {
                 finishOwnerless();
@@ -282,7 +282,7 @@ public final class FileRemoval {
     }
 
     /** Collects the unfinished writes of backups that are decided. */
-    public void collectUnfinished(FileOwners owners) throws IOException {
+    public void collectUnfinished(OrphanFinder owners) throws IOException {
         for (ObjectName name : store.unfinished()) {
             if (owners.isDecided(name)) {
                 removeUnfinished(name);

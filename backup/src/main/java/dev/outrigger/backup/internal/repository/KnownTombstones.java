@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class KnownTombstones {
         CountDownLatch other = beingRead.putIfAbsent(version, own);
         try {
             if (other != null
-                    && !StoreWatch.current().call(() -> other.await(patience.toNanos(), TimeUnit.NANOSECONDS))) {
+                    && !StoreWaitTracker.current().call(() -> other.await(patience.toNanos(), TimeUnit.NANOSECONDS))) {
                 beingRead.remove(version, other); // Nobody else need wait for that request.
             }
         } catch (InterruptedException e) {

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -109,7 +109,7 @@ public final class Prefetch {
         // A reader that asks for the manifest or a large file must not wait for a batch.
         if (batches.stream().noneMatch(batch -> batch.covers(name)) && names.contains(name)) {
             control.awaitSlot();
-            StoreWatch.current().call(() -> fetchFrom(name, RetryingStore.plain(store), control));
+            StoreWaitTracker.current().call(() -> fetchFrom(name, RetryingStore.plain(store), control));
         }
         if (store instanceof RetryingStore retrying && batches.stream().anyMatch(PrefetchBatch::hasFailed)) {
             retrying.plainHasFailed();

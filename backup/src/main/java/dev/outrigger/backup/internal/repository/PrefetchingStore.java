@@ -12,7 +12,7 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /** Answers reads from a {@link Prefetch} where it can, and passes all else on. Safe for use by many threads. */
-final class PrefetchingStore extends ReadingStore {
+final class PrefetchingStore extends ReadForwardingStore {
 
     private final Source files;
     private final Source pieces;

@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.internal.repository.context.ShardThreads;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ExplainedException;
@@ -36,13 +36,13 @@ public final class Repositories implements BackupRepository.Opener {
 
     private final StoreOpener opener;
     private final ManifestSigner signer;
-    private final Encryption encryption;
+    private final EncryptionKeys encryption;
     private final Consumer<BackupRepository> whenOpened;
     private final String nodeId;
     private final boolean unconditionalAllowed;
     private final StoreChecks checks;
     private final int maxParallelRequests;
-    private final UnwrittenMarks unwrittenMarks = new UnwrittenMarks();
+    private final PendingDamageMarks unwrittenMarks = new PendingDamageMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
     private final KnownTombstones tombstones = new KnownTombstones(Duration.ofSeconds(1));
     private final Map<Location, Long> ownWrites = new ConcurrentHashMap<>();
@@ -61,7 +61,7 @@ public final class Repositories implements BackupRepository.Opener {
     public Repositories(
             StoreOpener opener,
             ManifestSigner signer,
-            Encryption encryption,
+            EncryptionKeys encryption,
             Consumer<BackupRepository> whenOpened,
             String nodeId,
             boolean unconditionalAllowed,
@@ -178,9 +178,9 @@ public final class Repositories implements BackupRepository.Opener {
     }
 
     private void countWrite(Location location, ObjectName name) {
-        RepositoryFile.parse(name)
-                .filter(file ->
-                        file instanceof RepositoryFile.ManifestName || file instanceof RepositoryFile.RecordName)
+        RepositoryFileName.parse(name)
+                .filter(file -> file instanceof RepositoryFileName.ManifestName
+                        || file instanceof RepositoryFileName.RecordName)
                 .ifPresent(file -> ownWrites.merge(location, 1L, Long::sum));
     }
 
@@ -222,8 +222,8 @@ public final class Repositories implements BackupRepository.Opener {
     }
 
     /** Searches below a location for allowed ones that have backups, as long as there is time. */
-    public BackupsBelow below(Location location, BooleanSupplier hasTime) throws IOException {
-        return BackupsBelow.search(opener, location, hasTime);
+    public SublocationsWithBackups below(Location location, BooleanSupplier hasTime) throws IOException {
+        return SublocationsWithBackups.search(opener, location, hasTime);
     }
 
     /**
@@ -251,7 +251,7 @@ public final class Repositories implements BackupRepository.Opener {
 
     /** Probes a location once in each process. That also removes the files that an interrupted probe of an earlier process has left. */
     public StoreCapabilities probe(BackupRepository repository) throws IOException {
-        return StoreWatch.current().call(() -> probeOnce(repository));
+        return StoreWaitTracker.current().call(() -> probeOnce(repository));
     }
 
     private StoreCapabilities probeOnce(BackupRepository repository) throws IOException {

@@ -13,17 +13,17 @@ final class RetryingInputStream extends BlockInputStream {
 
     private final InputStream in;
     private final Resumable source;
-    private final RepeatedRequests requests;
+    private final RetryingRequests requests;
     private final Tries tries;
 
-    private RetryingInputStream(InputStream in, Resumable source, RepeatedRequests requests, Tries tries) {
+    private RetryingInputStream(InputStream in, Resumable source, RetryingRequests requests, Tries tries) {
         this.in = in;
         this.source = source;
         this.requests = requests;
         this.tries = tries;
     }
 
-    static InputStream of(InputStream in, ObjectName name, RepeatedRequests requests) {
+    static InputStream of(InputStream in, ObjectName name, RetryingRequests requests) {
         return in instanceof Resumable source
                 ? new RetryingInputStream(in, source, requests, requests.begin("read " + name))
                 : in;

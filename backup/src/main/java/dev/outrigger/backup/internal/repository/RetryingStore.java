@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.base.disk.IoCall;
-import dev.outrigger.backup.internal.repository.RepeatedListing.Listing;
+import dev.outrigger.backup.internal.repository.RetryingListing.Listing;
 import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.Location;
@@ -23,11 +23,11 @@ import java.util.Set;
  * The store as one attempt at a job sees it: a request that meets an outage is repeated in place, as long as the {@link Retries} allow. Its
  * users need no code for that, since to them it is only a slow store. Safe for use by many threads.
  */
-final class RetryingStore extends ReadingStore {
+final class RetryingStore extends ReadForwardingStore {
 
-    private final RepeatedRequests requests;
+    private final RetryingRequests requests;
 
-    private RetryingStore(ObjectStore store, RepeatedRequests requests) {
+    private RetryingStore(ObjectStore store, RetryingRequests requests) {
         super(store);
         this.requests = requests;
     }
@@ -35,7 +35,7 @@ final class RetryingStore extends ReadingStore {
     /** @param store closed with the result. If it has retries, these take their place */
     static ObjectStore of(Location location, ObjectStore store, Retries retries) {
         ObjectStore plain = plain(store);
-        return retries.isEnabled() ? new RetryingStore(plain, new RepeatedRequests(location, plain, retries)) : plain;
+        return retries.isEnabled() ? new RetryingStore(plain, new RetryingRequests(location, plain, retries)) : plain;
     }
 
     /** Returns a store without its retries. */
@@ -61,14 +61,14 @@ final class RetryingStore extends ReadingStore {
     @Override
     public ObjectSink createWith(ObjectName name, long maxBytes, Content content) throws IOException {
         RequestRepeater.Request<ObjectSink> begin = again -> store.createWith(name, maxBytes, content);
-        return new RepeatedSink(
+        return new RetryingSink(
                 name,
                 requests.send("create", begin),
                 first -> putOnce("write list", name, content, again -> {
                     if (!again) {
                         return first.commit();
                     }
-                    RepeatedSink.abandon(first);
+                    RetryingSink.abandon(first);
                     try (ObjectSink sink = begin.send(true)) {
                         return sink.commit();
                     }
@@ -101,7 +101,7 @@ final class RetryingStore extends ReadingStore {
                 if (!again) {
                     throw e;
                 }
-                return LostReply.find(store, name, content).orElseThrow(() -> e);
+                return LostWriteReplyCheck.find(store, name, content).orElseThrow(() -> e);
             }
         });
     }
@@ -148,7 +148,7 @@ final class RetryingStore extends ReadingStore {
 
     @Override
     void visit(String prefix, Listing listing, Visitor visitor) throws IOException {
-        RepeatedListing.run(requests, prefix, listing, visitor);
+        RetryingListing.run(requests, prefix, listing, visitor);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -38,7 +38,7 @@ public final class StoreChecks {
     private final LongSupplier nanoTime;
 
     /** The checks that were given up, and whose threads have not returned. */
-    private final Map<StoreWatch, Location> abandoned = new ConcurrentHashMap<>();
+    private final Map<StoreWaitTracker, Location> abandoned = new ConcurrentHashMap<>();
 
     private volatile Optional<Lane> lane = Optional.empty();
 
@@ -71,7 +71,7 @@ public final class StoreChecks {
         if (Collections.frequency(abandoned.values(), location) >= MAX_ABANDONED) {
             throw silence(location, "several earlier requests");
         }
-        StoreWatch watch = new StoreWatch(nanoTime);
+        StoreWaitTracker watch = new StoreWaitTracker(nanoTime);
         FutureTask<T> result = new FutureTask<>(() -> watch.<T, Exception>run(check::run));
         DaemonThreadPool thread = DaemonThreadPool.of("store-check", 1);
         thread.execute(() -> {
@@ -85,7 +85,8 @@ public final class StoreChecks {
             }
         });
         try {
-            if (!StoreWatch.current().call(() -> await(thread, watch, timeout)) && giveUp(location, watch, result)) {
+            if (!StoreWaitTracker.current().call(() -> await(thread, watch, timeout))
+                    && giveUp(location, watch, result)) {
                 throw silence(location, "for " + timeout.toSeconds() + " seconds");
             }
             return result.get();
@@ -98,7 +99,8 @@ public final class StoreChecks {
     }
 
     /** Returns false if the store is silent for too long. */
-    private boolean await(DaemonThreadPool thread, StoreWatch watch, Duration timeout) throws InterruptedException {
+    private boolean await(DaemonThreadPool thread, StoreWaitTracker watch, Duration timeout)
+            throws InterruptedException {
         Optional<Lane> relieved = Optional.empty();
         try {
             while (!thread.close(POLL)) {
@@ -117,7 +119,7 @@ public final class StoreChecks {
     }
 
     /** Returns false if the check has just ended. */
-    private boolean giveUp(Location location, StoreWatch watch, Future<?> result) {
+    private boolean giveUp(Location location, StoreWaitTracker watch, Future<?> result) {
         abandoned.put(watch, location);
         boolean isGivenUp = result.cancel(false);
         watch.end();

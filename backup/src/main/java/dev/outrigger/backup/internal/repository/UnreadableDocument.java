@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
-import dev.outrigger.backup.internal.repository.pieces.StoredFile;
+import dev.outrigger.backup.internal.repository.pieces.StoredFileReader;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -27,7 +27,7 @@ record UnreadableDocument(ObjectStore store, ObjectName name, int maxBytes) {
             return false;
         }
         try {
-            StoredFile.of(store, name).read(maxBytes);
+            StoredFileReader.of(store, name).read(maxBytes);
             return false;
         } catch (FailedReadException e) {
             return e.persistsWhile(this::isAnotherReadable);
@@ -41,7 +41,7 @@ record UnreadableDocument(ObjectStore store, ObjectName name, int maxBytes) {
                 .toList();
         for (StoredObject other : others) {
             try {
-                if (StoredFile.of(store, other.name()).read(1).isPresent()) {
+                if (StoredFileReader.of(store, other.name()).read(1).isPresent()) {
                     return true;
                 }
             } catch (FailedReadException | ArchivedObjectsException e) {

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * Tells whether a backup is sound, from the names of its stored results. Lists, retention, restores and the tool all take their answers
  * from here. Only {@link VerificationRecords#damagedTables} has to read the results.
  */
-public record VerificationHistory(List<VerificationName> results) {
+public record VerificationHistory(List<VerificationRecordName> results) {
 
     /** The history of a backup that was never verified. */
     public static final VerificationHistory NONE = new VerificationHistory(List.of());
@@ -51,8 +51,10 @@ public record VerificationHistory(List<VerificationName> results) {
     }
 
     /** Returns the result that counts: the last damage, or else the last good result. An unreadable manifest says nothing about the files. */
-    public Optional<VerificationName> valid() {
-        return results.stream().max(VerificationName.VALIDITY).filter(name -> name.outcome() != Outcome.UNREADABLE);
+    public Optional<VerificationRecordName> valid() {
+        return results.stream()
+                .max(VerificationRecordName.VALIDITY)
+                .filter(name -> name.outcome() != Outcome.UNREADABLE);
     }
 
     /** Tells whether the valid result is good, but has compared only lengths and hashes. */
@@ -72,7 +74,7 @@ public record VerificationHistory(List<VerificationName> results) {
 
     /** Uses no stream, because retention asks for each table of each backup. */
     private boolean any(Predicate<Outcome> wanted) {
-        for (VerificationName name : results) {
+        for (VerificationRecordName name : results) {
             if (wanted.test(name.outcome())) {
                 return true;
             }
@@ -83,7 +85,7 @@ public record VerificationHistory(List<VerificationName> results) {
     private Optional<Instant> lastUnlessDamaged(Outcome outcome) {
         return results.stream()
                 .filter(name -> name.outcome() == outcome)
-                .map(VerificationName::time)
+                .map(VerificationRecordName::time)
                 .max(Comparator.naturalOrder())
                 .filter(any -> !isDamaged());
     }

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.DataFileName;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
@@ -39,16 +39,16 @@ public final class VerificationRecords {
 
     /** Lists the results of some backups. A backup without results has no entry. */
     public Map<BackupId, VerificationHistory> of(Set<BackupId> ids) throws IOException {
-        List<VerificationName> names = new Records(store).list(VerificationName.class, ids);
+        List<VerificationRecordName> names = new RecordFiles(store).list(VerificationRecordName.class, ids);
         return names.stream()
                 .collect(Collectors.groupingBy(
-                        VerificationName::id,
+                        VerificationRecordName::id,
                         Collectors.collectingAndThen(Collectors.toList(), VerificationHistory::new)));
     }
 
     /** Returns the valid result of a backup; empty if it was never verified. */
     public Optional<VerificationRecord> last(BackupId id) throws IOException {
-        Optional<VerificationName> valid = of(id).valid();
+        Optional<VerificationRecordName> valid = of(id).valid();
         return valid.isPresent() ? read(valid.get()) : Optional.empty();
     }
 
@@ -60,7 +60,7 @@ public final class VerificationRecords {
     public Optional<Set<TableName>> damagedTables(List<TableName> tables, VerificationHistory history)
             throws IOException {
         Set<TableName> damaged = new HashSet<>();
-        for (VerificationName name : history.results()) {
+        for (VerificationRecordName name : history.results()) {
             if (name.outcome() == Outcome.DAMAGED) {
                 Optional<VerificationResult> result = read(name).map(VerificationRecord::result);
                 if (result.filter(known -> known.isComplete() && !known.hasDoubt())
@@ -79,17 +79,17 @@ public final class VerificationRecords {
 
     /** Returns the valid results of all backups of which a verification found a file or the manifest damaged. Reads these results only. */
     public List<VerificationResult> damaged() throws IOException {
-        Map<BackupId, VerificationName> names = new HashMap<>();
-        store.forEach(object -> VerificationName.of(object.name()).ifPresent(name -> {
+        Map<BackupId, VerificationRecordName> names = new HashMap<>();
+        store.forEach(object -> VerificationRecordName.of(object.name()).ifPresent(name -> {
             // The results of a backup follow one another, the good ones last. Most backups have only those.
             if (!name.outcome().isFine()) {
-                names.merge(name.id(), name, BinaryOperator.maxBy(VerificationName.VALIDITY));
+                names.merge(name.id(), name, BinaryOperator.maxBy(VerificationRecordName.VALIDITY));
             } else if (names.containsKey(name.id()) && names.get(name.id()).outcome() == Outcome.UNREADABLE) {
                 names.remove(name.id());
             }
         }));
         List<VerificationResult> damaged = new ArrayList<>();
-        for (VerificationName name : names.values()) {
+        for (VerificationRecordName name : names.values()) {
             read(name).map(VerificationRecord::result).ifPresent(damaged::add);
         }
         return damaged;
@@ -98,7 +98,7 @@ public final class VerificationRecords {
     /** Tells whether the stored results of a backup have some findings. They may have more, and another result would hide them. */
     public boolean cover(BackupId id, List<DamagedFile> findings) throws IOException {
         List<DamagedFile> unknown = new ArrayList<>(findings);
-        for (VerificationName name : of(id).results()) {
+        for (VerificationRecordName name : of(id).results()) {
             if (name.outcome() == Outcome.DAMAGED) {
                 read(name).ifPresent(stored -> unknown.removeIf(stored.result()::covers));
             }
@@ -107,7 +107,7 @@ public final class VerificationRecords {
     }
 
     /** Reads a result; empty if it is gone, malformed or unreadable. */
-    public Optional<VerificationRecord> read(VerificationName name) throws IOException {
+    public Optional<VerificationRecord> read(VerificationRecordName name) throws IOException {
         try {
             return store.read(name.file(), VerificationRecord.MAX_BYTES + 1)
                     .flatMap(document -> VerificationRecord.decode(document, name.id()));
@@ -121,7 +121,8 @@ public final class VerificationRecords {
 
     /** Stores a result under a random name, which contains the outcome. */
     public void add(VerificationRecord record, Outcome outcome, RandomGenerator random) throws IOException {
-        VerificationName name = VerificationName.create(record.result().id(), outcome, record.verifiedAt(), random);
+        VerificationRecordName name =
+                VerificationRecordName.create(record.result().id(), outcome, record.verifiedAt(), random);
         store.replace(name.file(), record.encode());
     }
 }

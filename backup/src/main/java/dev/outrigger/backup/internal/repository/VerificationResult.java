@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.util.List;
@@ -34,7 +34,7 @@ public record VerificationResult(
 
     public static VerificationResult of(BackupId id, String token, int files, List<DamagedFile> found) {
         int missing = (int) found.stream()
-                .filter(finding -> finding.state() == FileState.MISSING)
+                .filter(finding -> finding.state() == DamagedFileState.MISSING)
                 .count();
         return new VerificationResult(
                 id,

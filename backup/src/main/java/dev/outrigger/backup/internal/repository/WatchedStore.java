@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
 import dev.outrigger.backup.internal.base.disk.IoCall;
-import dev.outrigger.backup.internal.repository.RepeatedListing.Listing;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.RetryingListing.Listing;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
@@ -25,16 +25,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Reports each call that can block to a {@link StoreWatch}, also those of sinks and streams, and each write or removal to a listener. Safe for
+ * Reports each call that can block to a {@link StoreWaitTracker}, also those of sinks and streams, and each write or removal to a listener. Safe for
  * use by many threads.
  */
-final class WatchedStore extends ReadingStore {
+final class WatchedStore extends ReadForwardingStore {
 
-    private final StoreWatch watch;
+    private final StoreWaitTracker watch;
     private final int maxParallelRequests;
     private final Consumer<ObjectName> changed;
 
-    private WatchedStore(ObjectStore store, StoreWatch watch, int maxParallelRequests, Consumer<ObjectName> changed) {
+    private WatchedStore(
+            ObjectStore store, StoreWaitTracker watch, int maxParallelRequests, Consumer<ObjectName> changed) {
         super(store);
         this.maxParallelRequests = maxParallelRequests;
         this.watch = watch;
@@ -49,7 +50,7 @@ final class WatchedStore extends ReadingStore {
     static ObjectStore open(
             Repositories.StoreOpener opener, Location location, int maxParallelRequests, Consumer<ObjectName> changed)
             throws IOException {
-        StoreWatch watch = StoreWatch.current();
+        StoreWaitTracker watch = StoreWaitTracker.current();
         ObjectStore store = watch.call(() -> opener.open(location));
         return new WatchedStore(
                 store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store,
@@ -185,7 +186,7 @@ final class WatchedStore extends ReadingStore {
         ask(request::call);
     }
 
-    private <T> T change(ObjectName name, StoreWatch.Call<T, IOException> request) throws IOException {
+    private <T> T change(ObjectName name, StoreWaitTracker.Call<T, IOException> request) throws IOException {
         try {
             return ask(request);
         } finally {
@@ -193,7 +194,7 @@ final class WatchedStore extends ReadingStore {
         }
     }
 
-    private <T> T ask(StoreWatch.Call<T, IOException> request) throws IOException {
+    private <T> T ask(StoreWaitTracker.Call<T, IOException> request) throws IOException {
         if (watch.hasEnded()) {
             throw new StoreException(StoreException.Kind.WAIT, "The store has answered too late.", "Try again.");
         }

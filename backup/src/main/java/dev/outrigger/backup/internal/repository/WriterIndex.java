@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.ObjectStore;
@@ -14,15 +14,15 @@ import java.util.Optional;
  * The backups of each writer at a location, in the order in which they were begun. So a writer finds its own backups without reading those
  * of others.
  *
- * <p>Each backup has one {@link IndexEntry}, which is written before the first file of the backup. Only backups with an entry are ever
+ * <p>Each backup has one {@link WriterIndexEntry}, which is written before the first file of the backup. Only backups with an entry are ever
  * deleted by a rule. Safe for use by many threads.
  */
 public final class WriterIndex {
 
-    private final Records records;
+    private final RecordFiles records;
 
     WriterIndex(ObjectStore store) {
-        this.records = new Records(store);
+        this.records = new RecordFiles(store);
     }
 
     /**
@@ -35,7 +35,7 @@ public final class WriterIndex {
     }
 
     /** Returns the number that follows the {@linkplain #entries(WriterName) entries} of a writer. */
-    public static long next(List<IndexEntry> entries) throws IOException {
+    public static long next(List<WriterIndexEntry> entries) throws IOException {
         long last = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence();
         if (last >= BackupOrigin.MAX_SEQUENCE) {
             throw new ExplainedException("The index of this writer has reached its last sequence number, " + last
@@ -46,7 +46,7 @@ public final class WriterIndex {
 
     /** Adds a backup. A repeated call has no further effect. */
     public void add(WriterName writer, long sequence, BackupId id) throws IOException {
-        records.write(new IndexEntry(writer.encoded(), sequence, id), new byte[0]);
+        records.write(new WriterIndexEntry(writer.encoded(), sequence, id), new byte[0]);
     }
 
     /**
@@ -54,18 +54,18 @@ public final class WriterIndex {
      *
      * @throws IOException if the store fails
      */
-    public List<IndexEntry> entries(WriterName writer) throws IOException {
-        return records.list(IndexEntry.class, IndexEntry.prefix(writer));
+    public List<WriterIndexEntry> entries(WriterName writer) throws IOException {
+        return records.list(WriterIndexEntry.class, WriterIndexEntry.prefix(writer));
     }
 
     /** Lists the backups of a writer, unless they are more than a limit. */
-    public Optional<List<IndexEntry>> entries(WriterName writer, int limit) throws IOException {
-        return Optional.of(records.list(IndexEntry.class, IndexEntry.prefix(writer), limit + 1))
+    public Optional<List<WriterIndexEntry>> entries(WriterName writer, int limit) throws IOException {
+        return Optional.of(records.list(WriterIndexEntry.class, WriterIndexEntry.prefix(writer), limit + 1))
                 .filter(entries -> entries.size() <= limit);
     }
 
     /** Removes an entry. The last entry of a writer must stay, so that numbers are never used again. */
-    public void remove(IndexEntry entry) throws IOException {
+    public void remove(WriterIndexEntry entry) throws IOException {
         records.remove(List.of(entry));
     }
 }

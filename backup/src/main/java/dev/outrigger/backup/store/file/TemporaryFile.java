@@ -88,7 +88,7 @@ final class TemporaryFile implements Closeable {
         isLinked = isLinked || link(target); // A call can follow one that has failed after the link.
         if (isLinked) {
             afterLink.run();
-            Files.deleteIfExists(path); // A garbage collection that finds the object may be faster.
+            Files.deleteIfExists(path); // A cleanup that finds the object may be faster.
             DurableFile.forceDirectory(directory);
         }
         return isLinked;

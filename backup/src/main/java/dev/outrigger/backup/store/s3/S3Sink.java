@@ -93,7 +93,7 @@ final class S3Sink extends ObjectSink {
     private void abortDuplicates(S3Upload parts) {
         try {
             parts.abortDuplicates();
-        } catch (IOException e) { // The object is complete. Garbage collection finds the rest by its name.
+        } catch (IOException e) { // The object is complete. A cleanup finds the rest by its name.
             LOG.warn("An open upload of {} may be left at {}; a later cleanup removes it", name, bucket.location(), e);
         }
     }

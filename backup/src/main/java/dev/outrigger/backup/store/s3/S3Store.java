@@ -309,7 +309,7 @@ public final class S3Store implements ReportingStore {
     @Override
     public int removeUnfinished(String prefix, boolean dryRun) throws IOException {
         if (bucket.caveats().hidesUploads()) {
-            return 0; // Each denied request is an entry in somebody's audit log. A garbage collection asks again.
+            return 0; // Each denied request is an entry in somebody's audit log. A cleanup asks again.
         }
         S3OpenUploads uploads = new S3OpenUploads(bucket);
         List<S3OpenUploads.OpenUpload> open = uploads.list(prefix);

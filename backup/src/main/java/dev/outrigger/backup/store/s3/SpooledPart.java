@@ -1,7 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.UnnamedFiles;
+import dev.outrigger.backup.internal.base.disk.UnnamedTempFiles;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
@@ -37,7 +37,7 @@ final class SpooledPart extends PartBuffer {
      */
     static SpooledPart create(long capacity, Path directory) throws IOException {
         try {
-            return new SpooledPart(capacity, directory, UnnamedFiles.create(directory, SUFFIX));
+            return new SpooledPart(capacity, directory, UnnamedTempFiles.create(directory, SUFFIX));
         } catch (IOException e) {
             throw failure(directory, e);
         }
@@ -53,7 +53,7 @@ final class SpooledPart extends PartBuffer {
     @Override
     void store(byte[] source, int offset, int count, long position) throws IOException {
         try {
-            UnnamedFiles.write(file, ByteBuffer.wrap(source, offset, count), position);
+            UnnamedTempFiles.write(file, ByteBuffer.wrap(source, offset, count), position);
         } catch (IOException e) {
             throw failure(directory, e);
         }

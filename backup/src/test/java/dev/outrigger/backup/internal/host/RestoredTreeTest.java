@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class RestoredTreeTest {
 
-    private static final UnixFile TABLE = new UnixFile(0, 040755, 100, 2);
+    private static final UnixFileAttributes TABLE = new UnixFileAttributes(0, 040755, 100, 2);
 
     @TempDir
     Path home;
@@ -53,8 +53,8 @@ class RestoredTreeTest {
         return new TableDescription("", schema, "null", "null");
     }
 
-    private static UnixFile file(int mode, int group) {
-        return new UnixFile(1, 0100000 | mode, group, 1);
+    private static UnixFileAttributes file(int mode, int group) {
+        return new UnixFileAttributes(1, 0100000 | mode, group, 1);
     }
 
     @Test
@@ -89,11 +89,11 @@ class RestoredTreeTest {
 
     @Test
     void whatAnotherGroupMayDoDoesNotGoToTheGroupOfTheTable() throws IOException {
-        TableModes.Recorder files = new TableModes.Recorder();
+        TableFileModes.Recorder files = new TableFileModes.Recorder();
         files.add("ours", file(0640, 100), TABLE);
         files.add("theirs", file(0660, 200), TABLE);
         files.add("public", file(06664, 200), TABLE);
-        TableModes.Recorder directories = new TableModes.Recorder();
+        TableFileModes.Recorder directories = new TableFileModes.Recorder();
         directories.add("", TABLE, TABLE);
 
         assertThat(DirectorySchema.describe(List.of(), files, directories, name -> {})
@@ -122,7 +122,7 @@ class RestoredTreeTest {
 
     @Test
     void modesThatHaveNoRoomOpenNothingAndStayExecutable() throws IOException {
-        TableModes.Recorder files = new TableModes.Recorder();
+        TableFileModes.Recorder files = new TableFileModes.Recorder();
         for (int i = 0; i < 6_000; i++) {
             files.add("a".repeat(300) + i, file(0664, 100), TABLE);
             files.add("b".repeat(200) + i, file(0500, 100), TABLE);
@@ -130,7 +130,7 @@ class RestoredTreeTest {
         files.add("rare", file(0440, 100), TABLE);
 
         TableDescription description =
-                DirectorySchema.describe(List.of(), files, new TableModes.Recorder(), name -> {});
+                DirectorySchema.describe(List.of(), files, new TableFileModes.Recorder(), name -> {});
 
         assertThat(files.isExact()).isFalse();
         assertThat(description.schema())
@@ -146,7 +146,7 @@ class RestoredTreeTest {
 
             complete(withModes("0600"));
 
-            assertThat(UnixFile.read(file)).isEmpty();
+            assertThat(UnixFileAttributes.read(file)).isEmpty();
             assertThat(file).hasContent("content");
         }
     }

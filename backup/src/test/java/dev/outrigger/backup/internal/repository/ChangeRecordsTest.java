@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
-import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
@@ -109,7 +109,7 @@ class ChangeRecordsTest {
             long last = BackupOrigin.MAX_SEQUENCE;
             ChangeRecordName name = ChangeRecordName.create(writer, table, last, last, random);
 
-            assertThat(RepositoryFile.parse(name.file())).contains(name);
+            assertThat(RepositoryFileName.parse(name.file())).contains(name);
             assertThat(name.file().value())
                     .startsWith(ChangeRecordName.prefix(writer, table))
                     .startsWith(ChangeRecordName.prefix(writer, new TableName(name.table())))
@@ -129,12 +129,12 @@ class ChangeRecordsTest {
 
     @Test
     void onlyAPrivateKeyRevealsThePathsOfAnEncryptedRecord() throws Exception {
-        location = location.withKeys(Encryption.of(TestKey.ONLINE.recipients(), Identities.NONE));
+        location = location.withKeys(EncryptionKeys.of(TestKey.ONLINE.recipients(), Identities.NONE));
         changes().add(files(List.of("data/secret")), random);
 
         assertThat(stored()).doesNotContain("secret").contains("\"encrypted_files\":\"");
         assertThat(read()).contains(new ChangeRecord(files(List.of()), 1));
-        location = location.withKeys(Encryption.of(TestKey.ONLINE.recipients(), TestKey.ONLINE.identities()));
+        location = location.withKeys(EncryptionKeys.of(TestKey.ONLINE.recipients(), TestKey.ONLINE.identities()));
         assertThat(read()).contains(new ChangeRecord(files(List.of("data/secret")), 1));
     }
 
@@ -155,7 +155,7 @@ class ChangeRecordsTest {
     void aCleanupLeavesTheRecordAndCountsNoOrphan() throws Exception {
         location.write(SAMPLE_NAME, SAMPLE.getBytes(UTF_8));
 
-        assertThat(location.collectGarbage().orphans()).isZero();
+        assertThat(location.cleanUp().orphans()).isZero();
         assertThat(location.names()).contains(SAMPLE_NAME);
     }
 }

@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.Diagnosis;
@@ -51,7 +51,7 @@ class RetryingStoreTest {
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
 
     private final ManualTicker ticker = new ManualTicker(Duration.ZERO);
-    private final Outages outages = new Outages(ticker, Outages.MAX_DURATION);
+    private final OutageTracker outages = new OutageTracker(ticker, OutageTracker.MAX_DURATION);
     private final MemoryStore memory = new MemoryStore();
     private final List<String> reports = new ArrayList<>();
 
@@ -228,7 +228,7 @@ class RetryingStoreTest {
     void theToolGivesABadFileOnlyHalfAMinute() {
         fail(FOR_EVER, fault, (operation, name) -> name.equals(FILE.value()));
         ObjectStore ofTool =
-                RetryingStore.of(LOCATION, memory, Outages.ofTool(ticker).retries(JobControl.NONE));
+                RetryingStore.of(LOCATION, memory, OutageTracker.ofTool(ticker).retries(JobControl.NONE));
 
         assertThatThrownBy(() -> ofTool.read(FILE)).isSameAs(fault);
         assertThat(now()).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(40));
@@ -331,8 +331,8 @@ class RetryingStoreTest {
     void aNameThatABucketListsLateIsNotLost() throws IOException {
         AtomicInteger listings = new AtomicInteger();
         List<String> seen = new ArrayList<>();
-        RepeatedListing.run(
-                new RepeatedRequests(LOCATION, memory, retries),
+        RetryingListing.run(
+                new RetryingRequests(LOCATION, memory, retries),
                 "",
                 visitor -> {
                     int failing = listings.incrementAndGet();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.Ticker;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChangedObjectException;
@@ -83,7 +83,7 @@ class UnmountedDiskTest {
                 }
             }
         };
-        Outages outages = new Outages(ticker, Outages.MAX_DURATION);
+        OutageTracker outages = new OutageTracker(ticker, OutageTracker.MAX_DURATION);
         newJob = RetryingStore.of(location, plain, outages.retries(JobControl.NONE));
         store = RetryingStore.of(location, plain, outages.retries(JobControl.NONE));
         store.read(MANIFEST, 100);

@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +14,10 @@ class VerificationHistoryTest {
 
     /** Returns results that are one second apart, from the epoch on. */
     private static VerificationHistory history(Outcome... outcomes) {
-        List<VerificationName> names = new ArrayList<>();
+        List<VerificationRecordName> names = new ArrayList<>();
         for (Outcome outcome : outcomes) {
-            names.add(new VerificationName(new BackupId("b1"), outcome, Instant.ofEpochSecond(names.size()), "0"));
+            names.add(
+                    new VerificationRecordName(new BackupId("b1"), outcome, Instant.ofEpochSecond(names.size()), "0"));
         }
         return new VerificationHistory(names);
     }

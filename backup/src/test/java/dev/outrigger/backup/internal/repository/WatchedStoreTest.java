@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -18,7 +18,7 @@ class WatchedStoreTest {
     @Test
     void eachFileOfADirectoryEndsASilenceEvenIfItIsNotWanted(@TempDir Path root) throws IOException {
         AtomicLong now = new AtomicLong();
-        StoreWatch watch = new StoreWatch(() -> now.addAndGet(StoreWatch.MAX_SILENCE.toNanos()));
+        StoreWaitTracker watch = new StoreWaitTracker(() -> now.addAndGet(StoreWaitTracker.MAX_SILENCE.toNanos()));
         Location location = Location.parse(root.toString());
         ObjectStore store =
                 watch.run(() -> WatchedStore.open(any -> TestDirectoryStore.open(root), location, 1, name -> {}));

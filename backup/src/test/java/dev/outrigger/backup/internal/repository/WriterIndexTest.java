@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
@@ -32,9 +32,9 @@ class WriterIndexTest {
         add(WRITER, "z");
         add(OTHER, "other");
         add(WRITER, "a~2");
-        assertThat(index.entries(WRITER).stream().map(IndexEntry::id))
+        assertThat(index.entries(WRITER).stream().map(WriterIndexEntry::id))
                 .containsExactly(new BackupId("z"), new BackupId("a~2"));
-        assertThat(index.entries(OTHER)).containsExactly(new IndexEntry("eu%2F1", 1, new BackupId("other")));
+        assertThat(index.entries(OTHER)).containsExactly(new WriterIndexEntry("eu%2F1", 1, new BackupId("other")));
         assertThat(store.list("", "", 10).stream().map(object -> object.name().value()))
                 .containsExactly(
                         "eu%2F1%7Ea~000000000001~z.index",
@@ -69,7 +69,7 @@ class WriterIndexTest {
     void otherFilesAreNoEntries() {
         for (String name :
                 List.of("a~1~b.index", "a~000000000001~b.json", "000000000001~b.index", "a~000000000001~.index")) {
-            assertThat(IndexEntry.parse(new ObjectName(name))).isEmpty();
+            assertThat(WriterIndexEntry.parse(new ObjectName(name))).isEmpty();
         }
     }
 }

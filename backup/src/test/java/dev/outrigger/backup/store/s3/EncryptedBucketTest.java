@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
@@ -40,7 +40,7 @@ class EncryptedBucketTest {
         new Random(1).nextBytes(noise);
         String content = Base64.getEncoder().encodeToString(noise);
         TestLocation written = new TestLocation(directory.resolve("data"))
-                .withKeys(Encryption.of(TestKey.ONLINE.recipients(), Identities.NONE));
+                .withKeys(EncryptionKeys.of(TestKey.ONLINE.recipients(), Identities.NONE));
         written.tables.put("large", Map.of("0/noise", content));
         ManifestTable table = written.backup("b1", "large").tables().get(0);
         ManifestShard shard = table.shards().get(0);
@@ -56,7 +56,10 @@ class EncryptedBucketTest {
                     shard.file().name(), written.content(shard.file().name().value()));
             proxy.plan((type, nth) -> type == RequestType.GET ? Fault.REPLY_BROKEN : Fault.NONE);
             BackupRepository repository = new BackupRepository(
-                    location, store, ManifestSigner.NONE, Encryption.of(Recipients.NONE, TestKey.ONLINE.identities()));
+                    location,
+                    store,
+                    ManifestSigner.NONE,
+                    EncryptionKeys.of(Recipients.NONE, TestKey.ONLINE.identities()));
 
             new ShardDownload(repository, Throttle.NONE, JobControl.NONE)
                     .fetch(table.name(), shard, ArchiveDestination.directory(restored));

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.ManualTicker;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectExistsException;
@@ -187,8 +187,9 @@ class S3FaultTest {
         proxy.plan((step, nth) ->
                 step != RequestType.GET || nth > 3 ? Fault.NONE : nth == 1 ? Fault.REPLY_BROKEN : Fault.UNAVAILABLE);
         Location at = Location.parse("s3://bucket/any");
-        BackupRepository repository = new BackupRepository(at, store, ManifestSigner.NONE, Encryption.NONE)
-                .retrying(new Outages(new ManualTicker(Duration.ZERO), Outages.MAX_DURATION).retries(JobControl.NONE));
+        BackupRepository repository = new BackupRepository(at, store, ManifestSigner.NONE, EncryptionKeys.NONE)
+                .retrying(new OutageTracker(new ManualTicker(Duration.ZERO), OutageTracker.MAX_DURATION)
+                        .retries(JobControl.NONE));
 
         try (InputStream in = repository
                 .read(new BackupFile(NAME, LARGE.length, new Sha256("0".repeat(64)), Recipients.NONE))

@@ -180,10 +180,10 @@ public final class BackupTool {
         if (version) {
             output.line(NAME + " " + OutriggerVersion.get());
         } else if (!help && line.getCommand() instanceof LocationCommand command) {
-            locate(command.location(), NodeVariables.NONE, invocation, output)
+            locate(command.location(), NodeEnvironment.NONE, invocation, output)
                     .open(at -> command.run(at, output, invocation));
         } else if (!help && line.getCommand() instanceof RestoreCommand restore) {
-            NodeVariables variables = NodeVariables.of(invocation.variables());
+            NodeEnvironment variables = NodeEnvironment.of(invocation.variables());
             restore.run(locate(restore.location(), variables, invocation, output), output, invocation, steps);
         } else {
             line.getUsageMessage(Ansi.OFF).lines().forEach(output::line);
@@ -193,8 +193,8 @@ public final class BackupTool {
         }
     }
 
-    private LazyLocation locate(String typed, NodeVariables variables, Invocation invocation, Output output) {
-        Location location = new TypedPaths(invocation).location(typed);
+    private LazyLocation locate(String typed, NodeEnvironment variables, Invocation invocation, Output output) {
+        Location location = new PathArguments(invocation).location(typed);
         output.fields(fields -> fields.field("location", location.toString()));
         return new LazyLocation(location, use -> {
             KeyArguments keys = KeyArguments.read(keyFiles, identityFiles, variables, invocation);

@@ -32,7 +32,7 @@ final class ExtractCommand extends LocationCommand {
     private String to = "";
 
     @Mixin
-    private Selection selection = new Selection();
+    private TableShardOptions selection = new TableShardOptions();
 
     @Option(
             names = "--file",
@@ -46,7 +46,7 @@ final class ExtractCommand extends LocationCommand {
             throw new ToolException(
                     ExitCode.USAGE, "--file needs --table and --shard. The command 'show --files' lists them.");
         }
-        Path directory = new TypedPaths(invocation).path("--to", to);
+        Path directory = new PathArguments(invocation).path("--to", to);
         try {
             Extraction.requireUsable(directory, at.location());
             extract(at, output, invocation, directory);
@@ -62,16 +62,16 @@ final class ExtractCommand extends LocationCommand {
         Manifest backup = at.backup(id);
         at.requireIdentity(backup);
         List<BackupPart> parts = selection.parts(backup, output);
-        output.fields(
-                json -> json.field("backup_id", backup.id().clientId()).field("directory", TypedPaths.show(directory)));
+        output.fields(json ->
+                json.field("backup_id", backup.id().clientId()).field("directory", PathArguments.show(directory)));
         Optional<String> path = Optional.ofNullable(file).map(typed -> typed.replaceFirst("^(\\.?/)+", ""));
-        Reading reading = new Reading(at, backup, parts);
+        PartReader reading = new PartReader(at, backup, parts);
         try (Extraction extraction = Extraction.begin(directory, parts, path, output)) {
             if (selection.isShard() && Extraction.canBeDirectory(parts.get(0).table())) {
                 metadata(at, parts.get(0).table(), output).ifPresent(extraction::describe);
             }
             if (mayLoadCodeFrom(directory)) {
-                Reading.loadZstd(directory.toRealPath());
+                PartReader.loadZstd(directory.toRealPath());
             }
             reading.inParallel(extraction, invocation);
             reading.requireIntact(output);
@@ -81,7 +81,9 @@ final class ExtractCommand extends LocationCommand {
 
     /** Root must not run a file that the owner of a directory could replace. */
     private static boolean mayLoadCodeFrom(Path directory) throws IOException {
-        for (Path above = directory.toRealPath(); above != null && StoppedNode.isRoot(); above = above.getParent()) {
+        for (Path above = directory.toRealPath();
+                above != null && TargetDataDirectory.isRoot();
+                above = above.getParent()) {
             if (!Files.getOwner(above).getName().equals("root")) {
                 return false;
             }

@@ -79,7 +79,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
 
     /** Refuses a directory that is not empty, or is in the location by any name. Writes nothing. */
     static void requireUsable(Path directory, Location location) throws IOException {
-        String name = "The directory " + TypedPaths.show(directory) + " (--to)";
+        String name = "The directory " + PathArguments.show(directory) + " (--to)";
         Path existing = directory;
         while (!Files.exists(existing, NOFOLLOW_LINKS) && existing.getParent() != null) {
             existing = existing.getParent();
@@ -87,7 +87,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
         if (!Files.isDirectory(existing)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    TypedPaths.show(existing) + " is no directory. Give an empty or new directory in --to.");
+                    PathArguments.show(existing) + " is no directory. Give an empty or new directory in --to.");
         }
         requireOutside(directory, existing, location);
         if (Files.exists(directory.resolve(MARKER))) {
@@ -113,7 +113,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
                 if (Files.isSameFile(above, source.directory())) {
                     throw new ToolException(
                             ExitCode.USAGE,
-                            "The directory " + TypedPaths.show(directory)
+                            "The directory " + PathArguments.show(directory)
                                     + " (--to) is in the location of the backups, to which the tool never writes. Give a directory elsewhere.");
                 }
             }
@@ -256,7 +256,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
                 .filter(part -> part.table().name().equals(table))
                 .flatMap(part -> part.shard().stream())
                 .toList();
-        String path = TypedPaths.show(tableDirectory(table, ""));
+        String path = PathArguments.show(tableDirectory(table, ""));
         return shards.size() == 1
                 ? path + File.separator + shards.get(0).id()
                 : path + (shards.isEmpty() ? "" : " (with a subdirectory for each shard)");
@@ -276,8 +276,8 @@ final class Extraction implements PartReceiver, AutoCloseable {
         }
         Path delivered = Files.move(staged, directory.resolve(staged.getFileName()));
         FileTree.delete(tableDirectory(shard.table().name(), INCOMPLETE));
-        output.fields(json -> json.field("files", 1).field("file", TypedPaths.show(delivered)));
-        output.line("Extracted and verified " + TypedPaths.show(delivered));
+        output.fields(json -> json.field("files", 1).field("file", PathArguments.show(delivered)));
+        output.line("Extracted and verified " + PathArguments.show(delivered));
     }
 
     /** After a failure, removes what is not verified. If no shard is whole, removes all, so that the same command can run again. */
@@ -294,7 +294,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
             output.note("Nothing was extracted.");
             return;
         }
-        output.note("The extraction is incomplete: " + TypedPaths.show(directory) + " has "
+        output.note("The extraction is incomplete: " + PathArguments.show(directory) + " has "
                 + Wording.count(wholeShards, "verified shard")
                 + ". Tables that lack something have " + INCOMPLETE + " in their names, or are missing: "
                 + Wording.names(

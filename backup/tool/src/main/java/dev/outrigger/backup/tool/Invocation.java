@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -35,7 +35,7 @@ record Invocation(
         OutputStream out,
         PrintStream err,
         boolean terminal,
-        Outages outages) {
+        OutageTracker outages) {
 
     /** Linux has here as bytes what Java has decoded by the locale. The POSIX locale loses all characters beyond ASCII. */
     private static final Path PROCESS = Path.of("/proc/self");
@@ -49,7 +49,7 @@ record Invocation(
                 new FileOutputStream(FileDescriptor.out),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, UTF_8),
                 !"dumb".equals(System.getenv("TERM")) && errorsGoToTerminal(),
-                Outages.ofTool(System::nanoTime));
+                OutageTracker.ofTool(System::nanoTime));
     }
 
     /** Returns a command of the tool as a shell needs it. */
@@ -63,7 +63,7 @@ record Invocation(
     }
 
     private static List<String> recover(List<String> arguments) {
-        if (arguments.stream().noneMatch(TypedPaths::hasLostCharacters)) {
+        if (arguments.stream().noneMatch(PathArguments::hasLostCharacters)) {
             return arguments;
         }
         try {

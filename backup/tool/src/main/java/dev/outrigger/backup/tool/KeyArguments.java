@@ -50,7 +50,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
     static KeyArguments read(
             Collection<String> signingFiles,
             Collection<String> identityFiles,
-            NodeVariables variables,
+            NodeEnvironment variables,
             Invocation invocation) {
         if (signingFiles.contains(STANDARD_INPUT) && identityFiles.contains(STANDARD_INPUT)) {
             throw new ToolException(
@@ -82,28 +82,28 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
         return new Signing(keys, false, SIGNING_KEY, "leave out " + SIGNING_KEY);
     }
 
-    private static Signing signingOf(NodeVariables variables, Path directory) throws IOException {
+    private static Signing signingOf(NodeEnvironment variables, Path directory) throws IOException {
         List<SigningKeyFile> keys = new ArrayList<>();
         for (KeyFile file : variables.signingKeyFiles(directory)) {
-            keys.add(new SigningKeyFile("the key in " + TypedPaths.show(file.path()), file.read()));
+            keys.add(new SigningKeyFile("the key in " + PathArguments.show(file.path()), file.read()));
         }
         return new Signing(
                 keys,
                 variables.acceptsUnsigned(),
                 keys.isEmpty()
                         ? variables.optionOrVariable(SIGNING_KEY, Setting.BACKUP_SIGNING_KEY_FILE)
-                        : NodeVariables.name(Setting.BACKUP_SIGNING_KEY_FILE),
-                "set " + NodeVariables.name(Setting.BACKUP_ACCEPT_UNSIGNED) + "=true");
+                        : NodeEnvironment.name(Setting.BACKUP_SIGNING_KEY_FILE),
+                "set " + NodeEnvironment.name(Setting.BACKUP_ACCEPT_UNSIGNED) + "=true");
     }
 
     /** A node starts without the file too, so that the private key can stay offline until a restore needs it. */
-    private static Decrypting decryptingOf(NodeVariables variables, Path directory) throws IOException {
+    private static Decrypting decryptingOf(NodeEnvironment variables, Path directory) throws IOException {
         Optional<KeyFile> file = variables.identityFile(directory);
         if (file.isEmpty()) {
             return new Decrypting(
                     Identities.NONE, variables.optionOrVariable(IDENTITY, Setting.BACKUP_IDENTITY_FILE), NOT_GIVEN);
         }
-        String source = NodeVariables.name(Setting.BACKUP_IDENTITY_FILE);
+        String source = NodeEnvironment.name(Setting.BACKUP_IDENTITY_FILE);
         try {
             return new Decrypting(parse(List.of(file.get().read())), source, NOT_GIVEN);
         } catch (FileNotFoundException e) {
@@ -117,7 +117,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
 
     private static List<KeyFile.Content> contents(String option, Collection<String> files, Invocation invocation)
             throws IOException {
-        TypedPaths paths = new TypedPaths(invocation);
+        PathArguments paths = new PathArguments(invocation);
         List<KeyFile.Content> contents = new ArrayList<>();
         for (String file : files) {
             String name = name(option, contents.size(), files.size());

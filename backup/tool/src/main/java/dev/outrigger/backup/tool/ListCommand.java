@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
@@ -52,7 +52,7 @@ final class ListCommand extends LocationCommand {
         BackupRepository repository = at.withoutKey();
         List<BackupId> locked = new ArrayList<>();
         List<BackupEntry> checked = BackupCatalog.listAll(at.repository(), (file, object) -> {
-            if (file instanceof RepositoryFile.LockName lock) {
+            if (file instanceof RepositoryFileName.LockName lock) {
                 locked.add(lock.id());
             }
         });

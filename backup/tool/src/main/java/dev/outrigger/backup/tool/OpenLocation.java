@@ -1,18 +1,18 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.BackupsBelow;
+import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -56,7 +56,7 @@ final class OpenLocation {
     /** Reads every byte of a backup. */
     boolean isIntact(Manifest backup) throws IOException {
         output.note("Verifying backup " + backup.id().clientId() + ", to find one that is intact.");
-        Reading reading = new Reading(this, backup, BackupPart.of(backup));
+        PartReader reading = new PartReader(this, backup, BackupPart.of(backup));
         reading.inParallel(PartReceiver.NONE, invocation);
         return !reading.hasFindings();
     }
@@ -67,7 +67,7 @@ final class OpenLocation {
             return;
         }
         Path directory = file.directory();
-        String name = "The location " + TypedPaths.show(directory);
+        String name = "The location " + PathArguments.show(directory);
         try {
             if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
                 throw new ToolException(
@@ -150,7 +150,7 @@ final class OpenLocation {
 
     private BackupRepository repository(ManifestSigner signer) throws IOException {
         return new BackupRepository(
-                location, stores.open(location), signer, Encryption.of(Recipients.NONE, decrypting.identities()));
+                location, stores.open(location), signer, EncryptionKeys.of(Recipients.NONE, decrypting.identities()));
     }
 
     /**
@@ -176,7 +176,7 @@ final class OpenLocation {
         if (!manifest.status().isBackup()) {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
-                    "Backup " + id.clientId() + " " + Deletion.describe(manifest) + ". The file "
+                    "Backup " + id.clientId() + " " + TombstoneDetails.describe(manifest) + ". The file "
                             + new BackupNames(id).manifest()
                             + " only records that. Choose another backup from those that the command list shows.");
         }
@@ -225,8 +225,8 @@ final class OpenLocation {
                         + ". Check the location, and give an id that the command list shows.");
     }
 
-    BackupsBelow reportBackupsBelow() throws IOException {
-        BackupsBelow below = stores.below(location);
+    SublocationsWithBackups reportBackupsBelow() throws IOException {
+        SublocationsWithBackups below = stores.below(location);
         output.fields(below::write);
         if (!below.locations().isEmpty()) {
             output.note("These locations below it have backups of their own. Give one of them as LOCATION:");

@@ -2,7 +2,7 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Stamp;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
@@ -47,7 +47,7 @@ record PastBackup(
                 : Stream.concat(completed.stream(), failed.stream()).sorted().toList();
     }
 
-    Optional<Stamp> stamp() {
+    Optional<LineageStamp> stamp() {
         return content.flatMap(BackupContents::stamp);
     }
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.host.UnixFile;
+import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.file.internal.FileModes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ record PrivateDirectory(Path path, Optional<Integer> sharedMode) {
         // Java cannot read the umask, so a first directory shows it. It is not reused, since a chmod can clear the
         // setgid bit.
         Optional<Integer> sharedMode =
-                UnixFile.read(modes.createDirectory(path)).map(UnixFile::permissions);
+                UnixFileAttributes.read(modes.createDirectory(path)).map(UnixFileAttributes::permissions);
         Files.delete(path);
         return new PrivateDirectory(FileModes.PRIVATE.createDirectory(path), sharedMode);
     }
@@ -29,7 +29,7 @@ record PrivateDirectory(Path path, Optional<Integer> sharedMode) {
     /** Tells whether a directory from the root down keeps the group from a file. */
     static boolean hides(Path root, Path file) throws IOException {
         for (Path above = file.getParent(); above != null && above.startsWith(root); above = above.getParent()) {
-            if (UnixFile.read(above)
+            if (UnixFileAttributes.read(above)
                     .filter(found -> (found.mode() & GROUP_SEARCH) == 0)
                     .isPresent()) {
                 return true;
@@ -39,16 +39,16 @@ record PrivateDirectory(Path path, Optional<Integer> sharedMode) {
     }
 
     static void closeToGroup(Path file) throws IOException {
-        Optional<UnixFile> found = UnixFile.read(file);
+        Optional<UnixFileAttributes> found = UnixFileAttributes.read(file);
         if (found.isPresent()) {
-            UnixFile.tryChangeMode(file, found.get().mode() & OWNER);
+            UnixFileAttributes.tryChangeMode(file, found.get().mode() & OWNER);
         }
     }
 
     /** Gives the group its permissions, if it has any and the file system allows it. */
     void share() throws IOException {
         if (sharedMode.filter(mode -> (mode & GROUP_SEARCH) != 0).isPresent()) {
-            UnixFile.tryChangeMode(path, sharedMode.get());
+            UnixFileAttributes.tryChangeMode(path, sharedMode.get());
         }
     }
 }

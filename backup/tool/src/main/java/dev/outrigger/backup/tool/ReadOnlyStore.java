@@ -1,6 +1,6 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.repository.ReadingStore;
+import dev.outrigger.backup.internal.repository.ReadForwardingStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
@@ -9,7 +9,7 @@ import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 
 /** A store that reads another one, and refuses all else. The tool has no other, so no code that it calls can change a location. */
-final class ReadOnlyStore extends ReadingStore {
+final class ReadOnlyStore extends ReadForwardingStore {
 
     ReadOnlyStore(ObjectStore store) {
         super(store);

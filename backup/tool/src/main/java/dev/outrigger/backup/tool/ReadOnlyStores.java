@@ -1,6 +1,6 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.repository.BackupsBelow;
+import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
@@ -48,8 +48,8 @@ final class ReadOnlyStores implements AutoCloseable {
     }
 
     /** Has no time limit, since a person can end the tool. */
-    BackupsBelow below(Location location) throws IOException {
-        return BackupsBelow.search(this::open, location, () -> true);
+    SublocationsWithBackups below(Location location) throws IOException {
+        return SublocationsWithBackups.search(this::open, location, () -> true);
     }
 
     private S3Settings settings(S3Environment environment) throws IOException {

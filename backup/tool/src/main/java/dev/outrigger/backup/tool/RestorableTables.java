@@ -38,7 +38,7 @@ final class RestorableTables {
         List<BackupPart> parts = backup.completedTables().stream()
                 .map(table -> new BackupPart(table, Optional.empty()))
                 .toList();
-        Reading reading = new Reading(at, backup, parts);
+        PartReader reading = new PartReader(at, backup, parts);
         reading.inOrder(new PartReceiver() {
             @Override
             public void metadata(TableMetadata metadata) {

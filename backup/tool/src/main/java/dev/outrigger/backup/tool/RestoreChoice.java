@@ -90,7 +90,8 @@ final class RestoreChoice {
                 .toList();
         if (!tables.isEmpty()) {
             output.note(
-                    "Backup " + backup.id().clientId() + " may have damaged files in " + Objections.tables(tables)
+                    "Backup " + backup.id().clientId() + " may have damaged files in "
+                            + RestoreObjections.tables(tables)
                             + ": a node has found that immutable files had changed on its disk. An earlier backup may have them intact.");
         }
     }
@@ -109,7 +110,8 @@ final class RestoreChoice {
         }
         try {
             WriterHistory history = WriterHistory.read(at, writer.get());
-            Candidates candidates = Candidates.find(at, history, Objections.read(at, history), Optional.of(backup));
+            AlternativeBackups candidates =
+                    AlternativeBackups.find(at, history, RestoreObjections.read(at, history), Optional.of(backup));
             return new ToolException(
                     failure.code(),
                     Sentences.join(String.valueOf(failure.getMessage())) + offer(candidates),
@@ -134,7 +136,7 @@ final class RestoreChoice {
         }
         List<TableName> failed = backup.tableNames(TableStatus.FAILED);
         if (!failed.isEmpty()) {
-            output.note("Backup " + name + " is partial: it lacks " + Objections.tables(failed) + ".");
+            output.note("Backup " + name + " is partial: it lacks " + RestoreObjections.tables(failed) + ".");
         }
         if (at.repository().verifications().of(backup.id()).isDamaged()) {
             output.note("A node has found damage in backup " + name + ".");
@@ -149,15 +151,15 @@ final class RestoreChoice {
             return Optional.empty();
         }
         PastBackup newest = history.backups().get(0);
-        Objections objections = Objections.read(at, history);
-        Optional<Objections.Objection> objection = objections.to(newest);
+        RestoreObjections objections = RestoreObjections.read(at, history);
+        Optional<RestoreObjections.Objection> objection = objections.to(newest);
         if (objection.isPresent()) {
             throw new ToolException(
                     objection.get().code(),
                     Sentences.join(
                                     "Cannot restore the newest backup of writer '" + writer + "'",
                                     objection.get().message())
-                            + offer(Candidates.find(at, history, objections, Optional.empty())));
+                            + offer(AlternativeBackups.find(at, history, objections, Optional.empty())));
         }
         history.gapsAfter(newest).stream()
                 .limit(Wording.MAX_NAMES)
@@ -166,7 +168,7 @@ final class RestoreChoice {
     }
 
     private void acceptNoBackup(WriterName writer) throws IOException {
-        List<String> unfinished = EmptyLocation.require(at, writer);
+        List<String> unfinished = EmptyLocationCheck.require(at, writer);
         if (!unfinished.isEmpty()) {
             output.note("Unfinished, and so not restored: " + Wording.names(unfinished, Wording.MAX_NAMES) + ".");
         }
@@ -181,7 +183,7 @@ final class RestoreChoice {
     }
 
     /** Returns the sentences that end a message. An init container may show nothing but its last line. */
-    private String offer(Candidates candidates) {
+    private String offer(AlternativeBackups candidates) {
         candidates.write(output);
         if (candidates.isEmpty()) {
             return " The writer has no other backup that can be read.";

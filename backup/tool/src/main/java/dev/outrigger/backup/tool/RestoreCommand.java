@@ -68,10 +68,11 @@ final class RestoreCommand {
     void run(LazyLocation source, Output output, Invocation invocation, Consumer<String> steps) throws IOException {
         RestoreChoice.Request request =
                 new RestoreChoice.Request(Optional.ofNullable(id), Optional.ofNullable(writer), ifAnyBackup);
-        Path directory = new TypedPaths(invocation).path("--to", to);
-        output.fields(json -> json.field("directory", TypedPaths.show(directory)));
+        Path directory = new PathArguments(invocation).path("--to", to);
+        output.fields(json -> json.field("directory", PathArguments.show(directory)));
         boolean refusesTables = !replace && !ifEmpty;
-        try (StoppedNode node = StoppedNode.find(directory, isOneTable, refusesTables, source.location(), steps)) {
+        try (TargetDataDirectory node =
+                TargetDataDirectory.find(directory, isOneTable, refusesTables, source.location(), steps)) {
             if (allowsUnlocked) {
                 node.allowUnlocked();
             }

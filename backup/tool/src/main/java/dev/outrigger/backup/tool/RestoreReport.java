@@ -32,7 +32,7 @@ final class RestoreReport {
     void restored(ToolRestore restore, boolean isResumed) throws IOException {
         String backup = new BackupId(restore.backup()).clientId();
         Optional<Path> aside =
-                Optional.of(Restoration.setAside(tables, restore)).filter(Files::exists);
+                Optional.of(RestoreSteps.setAside(tables, restore)).filter(Files::exists);
         List<TableName> kept = new ArrayList<>(tables.tables());
         kept.removeAll(restore.tables());
         output.fields(json -> json.field("result", "restored")
@@ -41,20 +41,20 @@ final class RestoreReport {
                 .field("resumed", isResumed)
                 .strings("tables", names(restore.tables()))
                 .strings("kept_tables", names(kept))
-                .field("set_aside", aside.map(TypedPaths::show).orElse(null)));
+                .field("set_aside", aside.map(PathArguments::show).orElse(null)));
         output.line((isResumed ? "Finished the interrupted restore of" : "Restored and verified") + " backup " + backup
                 + " of " + Wording.time(restore.backupTime()) + ":");
         for (TableName table : restore.tables()) {
-            output.line("  " + TypedPaths.show(tables.directory(table)));
+            output.line("  " + PathArguments.show(tables.directory(table)));
         }
-        aside.ifPresent(directory -> output.line(
-                "The replaced data is in " + TypedPaths.show(directory) + ". Delete it when you no longer need it."));
+        aside.ifPresent(directory -> output.line("The replaced data is in " + PathArguments.show(directory)
+                + ". Delete it when you no longer need it."));
         if (!kept.isEmpty()) {
             output.note("The backup lacks these tables, so they stay as they were: "
                     + Wording.names(kept, Wording.MAX_NAMES) + ".");
         }
-        if (StoppedNode.isRoot()) {
-            output.note("The tables and " + TypedPaths.show(tables.own())
+        if (TargetDataDirectory.isRoot()) {
+            output.note("The tables and " + PathArguments.show(tables.own())
                     + " belong to root. If the node runs as another user, make that user their owner.");
         }
         noteSetAside(aside);
@@ -104,10 +104,10 @@ final class RestoreReport {
         Path all = tables.own().resolve(StoppedTables.SET_ASIDE);
         try {
             if (FileTree.list(all).stream().anyMatch(each -> !reported.equals(Optional.of(each)))) {
-                output.note("Data that restores have moved aside is in " + TypedPaths.show(all) + ".");
+                output.note("Data that restores have moved aside is in " + PathArguments.show(all) + ".");
             }
         } catch (IOException e) {
-            output.note(TypedPaths.show(all) + " cannot be read. It may have data that restores have moved aside.");
+            output.note(PathArguments.show(all) + " cannot be read. It may have data that restores have moved aside.");
         }
     }
 

@@ -29,7 +29,7 @@ final class RestoreRun {
 
     private final Options options;
     private final LazyLocation source;
-    private final StoppedNode node;
+    private final TargetDataDirectory node;
     private final StoppedTables tables;
     private final RestoreReport report;
     private final Output output;
@@ -47,7 +47,7 @@ final class RestoreRun {
     RestoreRun(
             Options options,
             LazyLocation source,
-            StoppedNode node,
+            TargetDataDirectory node,
             Output output,
             Invocation invocation,
             Consumer<String> steps) {
@@ -165,7 +165,7 @@ final class RestoreRun {
                 backup.origin().map(origin -> origin.writer().value()),
                 options.replacesTables(),
                 superseded.map(UnfinishedRestore::hasChangedTables).orElse(hadRecord));
-        Restoration restoration = new Restoration(record, tables, steps);
+        RestoreSteps restoration = new RestoreSteps(record, tables, steps);
         try {
             Map<TableName, TableDescription> descriptions = RestorableTables.describe(at, backup, output);
             node.requireRestorable(record.restore().tables());
@@ -222,7 +222,7 @@ final class RestoreRun {
         requireNoTables(tables.tables());
     }
 
-    private static void giveUp(Restoration restoration, Exception failure) {
+    private static void giveUp(RestoreSteps restoration, Exception failure) {
         try {
             restoration.end();
         } catch (IOException e) {
@@ -237,7 +237,7 @@ final class RestoreRun {
         if (!unfinished.replaces()) {
             requireNoTables(createdSince(restore));
         }
-        Restoration restoration = new Restoration(
+        RestoreSteps restoration = new RestoreSteps(
                 new UnfinishedRestore(
                         restore,
                         unfinished.writer(),
@@ -252,7 +252,7 @@ final class RestoreRun {
         report.restored(restore, true);
     }
 
-    private void finish(Restoration restoration, UnfinishedRestore record) throws IOException {
+    private void finish(RestoreSteps restoration, UnfinishedRestore record) throws IOException {
         if (!record.hasChangedTables()) {
             tables.recordFiles();
         }
@@ -263,14 +263,16 @@ final class RestoreRun {
     private List<TableName> createdSince(ToolRestore restore) throws IOException {
         List<TableName> created = new ArrayList<>();
         for (TableName table : tables.tables()) {
-            if (!tables.isInPlace(restore.restore(), table) && !Restoration.isEmptyDirectory(tables.directory(table))) {
+            if (!tables.isInPlace(restore.restore(), table)
+                    && !RestoreSteps.isEmptyDirectory(tables.directory(table))) {
                 created.add(table);
             }
         }
         return created;
     }
 
-    private void stageAgain(OpenLocation at, Restoration restoration, UnfinishedRestore unfinished) throws IOException {
+    private void stageAgain(OpenLocation at, RestoreSteps restoration, UnfinishedRestore unfinished)
+            throws IOException {
         ToolRestore restore = unfinished.restore();
         BackupId id = new BackupId(restore.backup());
         try {

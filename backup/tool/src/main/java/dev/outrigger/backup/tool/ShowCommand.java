@@ -28,7 +28,7 @@ final class ShowCommand extends LocationCommand {
     private boolean files;
 
     @Mixin
-    private Selection selection = new Selection();
+    private TableShardOptions selection = new TableShardOptions();
 
     @Override
     void run(OpenLocation at, Output output, Invocation invocation) throws IOException {
@@ -41,7 +41,7 @@ final class ShowCommand extends LocationCommand {
         showShards(output, shards);
         if (files) {
             at.requireIdentity(backup);
-            showFiles(output, new Reading(at, backup, shards));
+            showFiles(output, new PartReader(at, backup, shards));
         } else {
             output.note(
                     "No data was read: the state is what nodes have recorded. The command verify reads the backup.");
@@ -103,7 +103,7 @@ final class ShowCommand extends LocationCommand {
     }
 
     /** Prints each file when it is met: a shard can have millions. */
-    private static void showFiles(Output output, Reading reading) throws IOException {
+    private static void showFiles(Output output, PartReader reading) throws IOException {
         output.array("files");
         reading.inOrder(new PartReceiver() {
             @Override

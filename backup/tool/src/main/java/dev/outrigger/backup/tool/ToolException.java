@@ -78,7 +78,7 @@ final class ToolException extends RuntimeException {
                 ExitCode.TARGET,
                 Sentences.join(
                         explain(
-                                "Cannot write to " + TypedPaths.show(directory) + " (--to)"
+                                "Cannot write to " + PathArguments.show(directory) + " (--to)"
                                         + (failure instanceof FileSystemException failed && failed.getFile() != null
                                                 ? ", at " + failed.getFile()
                                                 : ""),

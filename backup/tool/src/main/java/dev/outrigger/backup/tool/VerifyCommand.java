@@ -24,14 +24,14 @@ final class VerifyCommand extends LocationCommand {
             at.requireIdentity(backup); // Whoever gives a key expects the whole verification.
         }
         boolean unpacks = at.canRead(backup);
-        List<BackupPart> parts = new Selection().parts(backup, output);
+        List<BackupPart> parts = new TableShardOptions().parts(backup, output);
         boolean recordedAsDamaged = BackupCatalog.entry(at.repository(), backup).status() == EntryStatus.DAMAGED;
         output.fields(json -> json.field("backup_id", backup.id().clientId())
                 .field("depth", unpacks ? "content" : "stored")
                 .field("files", parts.size())
                 .field("size_bytes", backup.sizeBytes()));
 
-        Reading reading = new Reading(at, backup, parts);
+        PartReader reading = new PartReader(at, backup, parts);
         reading.inParallel(PartReceiver.NONE, invocation);
         if (!unpacks) {
             output.note("Nothing was decrypted, so this does not show that the backup can be restored. For that, give "

@@ -3,9 +3,9 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -118,7 +118,8 @@ final class WriterHistory {
         if (manifest.filter(found -> found.status().isBackup()).isEmpty()) {
             gaps.put(
                     sequence,
-                    id.clientId() + " " + manifest.map(Deletion::describe).orElse("is unfinished"));
+                    id.clientId() + " "
+                            + manifest.map(TombstoneDetails::describe).orElse("is unfinished"));
             return Optional.empty();
         }
         return own(manifest.get(), true, Optional.empty());

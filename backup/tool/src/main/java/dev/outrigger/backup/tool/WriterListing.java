@@ -3,14 +3,14 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.format.names.HoldName;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.InterimName;
-import dev.outrigger.backup.internal.format.names.RepositoryFile;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.InterimRecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.retention.Losses;
+import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,9 +33,9 @@ final class WriterListing {
     private final Set<BackupId> withData = new HashSet<>();
     private final Map<BackupId, Long> index = new HashMap<>();
     private final Set<BackupId> ofOtherWriters = new HashSet<>();
-    private final Map<BackupId, List<VerificationName>> results = new HashMap<>();
+    private final Map<BackupId, List<VerificationRecordName>> results = new HashMap<>();
     private final List<HoldName> holds = new ArrayList<>();
-    private final List<InterimName> interims = new ArrayList<>();
+    private final List<InterimRecordName> interims = new ArrayList<>();
     private long largestManifestBytes = 1;
 
     private WriterListing(WriterName writer) {
@@ -81,25 +81,25 @@ final class WriterListing {
         return new VerificationHistory(results.getOrDefault(id, List.of()));
     }
 
-    Losses losses() {
-        return new Losses(holds, interims);
+    DataLossHistory losses() {
+        return new DataLossHistory(holds, interims);
     }
 
-    private void add(RepositoryFile file, long bytes) {
+    private void add(RepositoryFileName file, long bytes) {
         if (file instanceof DataFileName data) {
             withData.addAll(data.possibleIds());
-        } else if (file instanceof RepositoryFile.ManifestName manifest) {
+        } else if (file instanceof RepositoryFileName.ManifestName manifest) {
             manifests.add(manifest.id());
             largestManifestBytes = Math.max(largestManifestBytes, bytes);
-        } else if (file instanceof IndexEntry entry && entry.writer().equals(writer)) {
+        } else if (file instanceof WriterIndexEntry entry && entry.writer().equals(writer)) {
             index.merge(entry.id(), entry.sequence(), Math::max);
-        } else if (file instanceof IndexEntry entry) {
+        } else if (file instanceof WriterIndexEntry entry) {
             ofOtherWriters.add(entry.id());
-        } else if (file instanceof VerificationName result) {
+        } else if (file instanceof VerificationRecordName result) {
             results.computeIfAbsent(result.id(), any -> new ArrayList<>()).add(result);
         } else if (file instanceof HoldName hold && hold.writer().equals(writer)) {
             holds.add(hold);
-        } else if (file instanceof InterimName interim && interim.writer().equals(writer)) {
+        } else if (file instanceof InterimRecordName interim && interim.writer().equals(writer)) {
             interims.add(interim);
         }
     }

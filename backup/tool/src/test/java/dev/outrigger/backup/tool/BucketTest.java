@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ class BucketTest extends ToolTestBase {
         };
 
         Run run = Run.during(
-                new Outages(ticker, Outages.MAX_DURATION),
+                new OutageTracker(ticker, OutageTracker.MAX_DURATION),
                 home,
                 Map.of("AWS_REGION", "eu-west-3"),
                 ("verify" + AT + "b1 --s3-endpoint " + bucket.endpoint()).split(" +"));

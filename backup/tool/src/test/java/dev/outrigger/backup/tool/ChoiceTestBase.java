@@ -8,8 +8,8 @@ import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
@@ -75,7 +75,7 @@ abstract class ChoiceTestBase extends ToolTestBase {
 
     private void index(String id) throws IOException {
         sequence++;
-        touch(new IndexEntry(new WriterName(backups.writer).encoded(), sequence, new BackupId(id))
+        touch(new WriterIndexEntry(new WriterName(backups.writer).encoded(), sequence, new BackupId(id))
                 .file()
                 .value());
     }

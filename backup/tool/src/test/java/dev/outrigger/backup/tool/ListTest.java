@@ -4,10 +4,10 @@ import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.Damage;
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
@@ -23,11 +23,11 @@ class ListTest extends ToolTestBase {
     @Test
     void theTableHasTheNewestFirstAndTheStatesThatNodesHaveRecorded() throws Exception {
         ManifestTable failed = ManifestTable.failed(new TableName("users"), "no snapshot");
-        backups.record(backups.backup("read"), VerificationName.Outcome.VERIFIED);
-        backups.record(backups.backup("restored"), VerificationName.Outcome.VERIFIED_BY_RESTORE);
+        backups.record(backups.backup("read"), VerificationRecordName.Outcome.VERIFIED);
+        backups.record(backups.backup("restored"), VerificationRecordName.Outcome.VERIFIED_BY_RESTORE);
         backups.record(
                 backups.backup("rotten"),
-                VerificationName.Outcome.DAMAGED,
+                VerificationRecordName.Outcome.DAMAGED,
                 new DamagedFile(new ObjectName("x.tar.zst"), Damage.missing(new ObjectName("x.tar.zst"))));
         backups.writer = "node-2";
         backups.backup("half", failed);
@@ -77,8 +77,8 @@ class ListTest extends ToolTestBase {
 
     @Test
     void aDeletedBackupIsExplainedByItsTombstone() throws Exception {
-        Deletion deletion =
-                new Deletion(Instant.parse("2026-03-01T02:00:00Z"), "n1", Optional.of("retention rule default"));
+        TombstoneDetails deletion = new TombstoneDetails(
+                Instant.parse("2026-03-01T02:00:00Z"), "n1", Optional.of("retention rule default"));
         backups.write(backups.backup("gone").withStatus(ManifestStatus.DELETED).withDeletion(Optional.of(deletion)));
 
         run("show backups gone")

@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.testing.ChildJvm;
@@ -25,7 +25,7 @@ public record Run(int code, String out, String err) {
         err = err.replace(System.lineSeparator(), "\n");
     }
 
-    static final Outages NO_RETRIES = new Outages(System::nanoTime, Duration.ZERO);
+    static final OutageTracker NO_RETRIES = new OutageTracker(System::nanoTime, Duration.ZERO);
 
     /** Runs the tool in this process. The directory is the working directory and the home. */
     public static Run in(Path directory, String... arguments) {
@@ -46,7 +46,7 @@ public record Run(int code, String out, String err) {
     }
 
     /** Runs the tool with retries in place. All other runs fail at the first outage, as if it had lasted too long. */
-    static Run during(Outages outages, Path directory, Map<String, String> variables, String... arguments) {
+    static Run during(OutageTracker outages, Path directory, Map<String, String> variables, String... arguments) {
         return run(directory, variables, false, "", step -> {}, outages, arguments);
     }
 
@@ -66,7 +66,7 @@ public record Run(int code, String out, String err) {
             boolean terminal,
             String input,
             Consumer<String> steps,
-            Outages outages,
+            OutageTracker outages,
             String[] arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -21,7 +21,7 @@ import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
@@ -146,7 +146,7 @@ final class TestBackups {
     }
 
     /** Stores what a node has found. */
-    void record(Manifest backup, VerificationName.Outcome outcome, DamagedFile... damaged) throws IOException {
+    void record(Manifest backup, VerificationRecordName.Outcome outcome, DamagedFile... damaged) throws IOException {
         FileLocation location = (FileLocation) Location.parse(directory.toString());
         new VerificationRecords(new DirectoryStore(location, AllowedLocations.of(List.of(location))))
                 .add(

@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.clientjava;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.RegistryCalls;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
@@ -43,36 +43,36 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
     }
 
     @Override
-    public List<Collected> collect() {
+    public List<CollectionResult> collect() {
         return families(registry.scrape());
     }
 
     @Override
-    public List<Collected> collect(Predicate<String> names) {
+    public List<CollectionResult> collect(Predicate<String> names) {
         return families(registry.scrape(names));
     }
 
     @Override
-    public Optional<HostCall<Collected>> collectors() {
+    public Optional<HostCall<CollectionResult>> collectors() {
         return registry instanceof ListingRegistry listing
                 ? Optional.of(HostCall.of("", "", () -> HostCall.Result.continuedBy(listing.calls(this::families))))
                 : Optional.empty();
     }
 
     @Override
-    public void collected(List<Collected> families) {
+    public void collected(List<CollectionResult> families) {
         Set<String> names = new HashSet<>();
         families.forEach(family -> names.add(family.name()));
         encodedLabels.keySet().retainAll(names);
     }
 
-    private List<Collected> families(MetricSnapshots snapshots) {
-        List<Collected> families = new ArrayList<>(snapshots.size());
+    private List<CollectionResult> families(MetricSnapshots snapshots) {
+        List<CollectionResult> families = new ArrayList<>(snapshots.size());
         snapshots.forEach(snapshot -> families.add(family(snapshot)));
         return families;
     }
 
-    private Collected family(MetricSnapshot snapshot) {
+    private CollectionResult family(MetricSnapshot snapshot) {
         try {
             MetricMetadata given = snapshot.getMetadata();
             MetricType type = typeOf(snapshot);

@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.collect;
 
 import dev.outrigger.metrics.SampleSuffix;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * each of its families, and the collectors without a name every time. A family that has failed keeps a call of its own until it
  * succeeds, so the search is not repeated at each scrape.
  */
-public final class RegistryCalls extends SourceCalls<Collected> {
+public final class RegistryCalls extends SourceCalls<CollectionResult> {
 
     /** Bisection finds one collector that throws among a thousand in twenty calls. */
     private static final int PARTS_IF_THROWN = 2;
@@ -47,24 +47,24 @@ public final class RegistryCalls extends SourceCalls<Collected> {
     public interface Registry {
 
         /** Collects all families. */
-        List<Collected> collect();
+        List<CollectionResult> collect();
 
         /** Collects the families with a name that a filter accepts. */
-        List<Collected> collect(Predicate<String> names);
+        List<CollectionResult> collect(Predicate<String> names);
 
         /** Returns a call that leads to one for each collector, if the registry tells them. */
-        default Optional<HostCall<Collected>> collectors() {
+        default Optional<HostCall<CollectionResult>> collectors() {
             return Optional.empty();
         }
 
         /** Receives the families of each collection. */
-        default void collected(List<Collected> families) {}
+        default void collected(List<CollectionResult> families) {}
     }
 
     @Override
-    protected List<HostCall<Collected>> first() {
+    protected List<HostCall<CollectionResult>> first() {
         return registry.collectors().map(List::of).orElseGet(() -> {
-            List<HostCall<Collected>> calls = new ArrayList<>();
+            List<HostCall<CollectionResult>> calls = new ArrayList<>();
             Set<String> excluded = new HashSet<>();
             for (Part part : suspects) {
                 calls.add(new PartsCall(List.of(part)));
@@ -76,8 +76,8 @@ public final class RegistryCalls extends SourceCalls<Collected> {
     }
 
     @Override
-    protected List<Collected> families(List<Collected> values) {
-        values.sort(Comparator.comparing(Collected::name)); // Fast for one call, whose families are sorted.
+    protected List<CollectionResult> families(List<CollectionResult> values) {
+        values.sort(Comparator.comparing(CollectionResult::name)); // Fast for one call, whose families are sorted.
         registry.collected(values);
         return values;
     }
@@ -101,7 +101,7 @@ public final class RegistryCalls extends SourceCalls<Collected> {
         return !base.isEmpty() && suffixes.stream().anyMatch(suffix -> name.equals(base + suffix.text()));
     }
 
-    private HostCall.Result<Collected> divide(List<Part> parts, boolean hangs) {
+    private HostCall.Result<CollectionResult> divide(List<Part> parts, boolean hangs) {
         int most = hangs ? PARTS_IF_HUNG : PARTS_IF_THROWN;
         int count = parts.size() < 2 * most ? parts.size() : most; // Spares a last step for a few pairs.
         List<PartsCall> calls = new ArrayList<>();
@@ -116,7 +116,7 @@ public final class RegistryCalls extends SourceCalls<Collected> {
     private record Part(String base, Set<String> names) {}
 
     /** Collects everything that is no suspect: normally the whole registry. */
-    private final class RestCall implements HostCall<Collected> {
+    private final class RestCall implements HostCall<CollectionResult> {
 
         private final Set<String> excluded;
 
@@ -135,15 +135,15 @@ public final class RegistryCalls extends SourceCalls<Collected> {
         }
 
         @Override
-        public Result<Collected> run() {
-            List<Collected> families =
+        public Result<CollectionResult> run() {
+            List<CollectionResult> families =
                     excluded.isEmpty() ? registry.collect() : registry.collect(name -> !excluded.contains(name));
             suspects.removeIf(part -> !excluded.contains(part.base));
             return Result.of(families);
         }
 
         @Override
-        public Optional<HostCall<Collected>> fallback(boolean hangs) {
+        public Optional<HostCall<CollectionResult>> fallback(boolean hangs) {
             return Optional.of(HostCall.of("", "names", () -> divide(parts(names()), hangs)));
         }
 
@@ -159,7 +159,7 @@ public final class RegistryCalls extends SourceCalls<Collected> {
         }
     }
 
-    private final class PartsCall implements HostCall<Collected> {
+    private final class PartsCall implements HostCall<CollectionResult> {
 
         private final List<Part> parts;
 
@@ -188,19 +188,19 @@ public final class RegistryCalls extends SourceCalls<Collected> {
         }
 
         @Override
-        public Result<Collected> run() {
+        public Result<CollectionResult> run() {
             Set<String> wanted = new HashSet<>();
             parts.forEach(part -> wanted.addAll(part.names));
             if (parts.size() == 1) {
                 suspects.add(parts.get(0));
             }
-            List<Collected> families = registry.collect(wanted::contains);
+            List<CollectionResult> families = registry.collect(wanted::contains);
             parts.forEach(suspects::remove);
             return Result.of(families);
         }
 
         @Override
-        public Optional<HostCall<Collected>> fallback(boolean hangs) {
+        public Optional<HostCall<CollectionResult>> fallback(boolean hangs) {
             suspects.addAll(parts);
             return parts.size() == 1
                     ? Optional.empty()

@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.collect;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.metrics.internal.collect.CollectionRun.Outcome;
 import dev.outrigger.metrics.internal.collect.RunningCalls.Running;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import java.time.Duration;
@@ -150,7 +150,7 @@ public final class SourceRun<T> {
             roots.forEach(node -> gather(node, allHang, values, lost));
             filtered = !unselected.isEmpty();
         }
-        List<Collected> families = new ArrayList<>(calls.families(values));
+        List<CollectionResult> families = new ArrayList<>(calls.families(values));
         lost.forEach(loss -> families.add(loss.get()));
         return new Outcome(families, filtered);
     }

@@ -2,8 +2,8 @@ package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.jmx.JmxBean.Numbers;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.jmx.JmxBeanReader.Numbers;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.ArrayList;
@@ -21,10 +21,10 @@ public final class JmxCalls extends SourceCalls<Numbers> {
 
     private final Supplier<MBeanServer> mbeanServer;
     private final JmxSelection selection;
-    private final NameQuery query;
+    private final BeanChangeDetector query;
 
     /** All MBeans of the last scrape, and those of them that are read. Used by one call at a time. */
-    private Map<ObjectName, JmxBean> known = Map.of();
+    private Map<ObjectName, JmxBeanReader> known = Map.of();
 
     private List<BeanCall> beans = List.of();
 
@@ -34,7 +34,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     public JmxCalls(Supplier<MBeanServer> mbeanServer, JmxSelection selection) {
         this.mbeanServer = mbeanServer;
         this.selection = selection;
-        this.query = new NameQuery(selection::beans);
+        this.query = new BeanChangeDetector(selection::beans);
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     }
 
     @Override
-    protected List<Collected> families(List<Numbers> values) {
+    protected List<CollectionResult> families(List<Numbers> values) {
         JmxFamilies families = new JmxFamilies();
         values.forEach(families::add);
         return families.toList();
@@ -55,20 +55,20 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     /** The MBeans that match now, each with what is remembered of it; those that are gone are forgotten. */
     private List<BeanCall> presentBeans(MBeanServer server) {
         query.changed(server, known.keySet()).ifPresent(names -> {
-            Map<ObjectName, JmxBean> present = new TreeMap<>();
+            Map<ObjectName, JmxBeanReader> present = new TreeMap<>();
             names.forEach(name ->
-                    present.put(name, known.containsKey(name) ? known.get(name) : new JmxBean(name, selection)));
+                    present.put(name, known.containsKey(name) ? known.get(name) : new JmxBeanReader(name, selection)));
             known = present;
             separateDuplicates(present.values(), server);
         });
         return beans;
     }
 
-    private void separateDuplicates(Collection<JmxBean> present, MBeanServer server) {
-        Map<String, JmxBean> first = new LinkedHashMap<>();
+    private void separateDuplicates(Collection<JmxBeanReader> present, MBeanServer server) {
+        Map<String, JmxBeanReader> first = new LinkedHashMap<>();
         List<Numbers> others = new ArrayList<>();
-        for (JmxBean bean : present) {
-            JmxBean same = first.putIfAbsent(bean.identity(), bean);
+        for (JmxBeanReader bean : present) {
+            JmxBeanReader same = first.putIfAbsent(bean.identity(), bean);
             if (same != null) {
                 String message = "They would have the names and labels of the MBean '" + same.name()
                         + "', which is served. Exclude one of the two MBeans.";
@@ -79,7 +79,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
         duplicates = others;
     }
 
-    private record BeanCall(JmxBean bean, MBeanServer server) implements HostCall<Numbers> {
+    private record BeanCall(JmxBeanReader bean, MBeanServer server) implements HostCall<Numbers> {
 
         @Override
         public String name() {

@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.MetricType;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.Metadata;
@@ -28,7 +28,7 @@ public final class JmxFamilies {
     private record Gathered(String help, RecordedSamples samples, Set<JmxNames.Series> series) {}
 
     /** Adds the result of one MBean. Of two numbers with one name and the same labels, the first is served; so is its help. */
-    public void add(JmxBean.Numbers numbers) {
+    public void add(JmxBeanReader.Numbers numbers) {
         for (FailedFamily loss : numbers.losses) {
             losses.putIfAbsent(loss.name(), loss);
         }
@@ -57,8 +57,8 @@ public final class JmxFamilies {
     }
 
     /** Returns the families sorted by name, and then a {@link FailedFamily} for each loss. The caller may change the list. */
-    public List<Collected> toList() {
-        List<Collected> list = new ArrayList<>(families.size() + losses.size());
+    public List<CollectionResult> toList() {
+        List<CollectionResult> list = new ArrayList<>(families.size() + losses.size());
         new TreeMap<>(families).forEach((name, family) -> {
             Metadata metadata = Metadata.of(name, MetricType.UNKNOWN, family.help, "");
             list.add(new Family(metadata, family.samples, false));

@@ -89,9 +89,9 @@ final class JmxValues {
     }
 
     /** Returns the result. Called once, after the last attribute. */
-    JmxBean.Numbers end() {
+    JmxBeanReader.Numbers end() {
         names.forgetUnused();
-        return new JmxBean.Numbers(bean, samples, losses);
+        return new JmxBeanReader.Numbers(bean, samples, losses);
     }
 
     private void add(String path, Row row, @Nullable Object value) {

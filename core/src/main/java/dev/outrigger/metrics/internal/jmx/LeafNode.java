@@ -1,8 +1,8 @@
 package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.internal.rules.Leaf;
-import dev.outrigger.metrics.internal.rules.Outcome;
-import dev.outrigger.metrics.internal.rules.Plan;
+import dev.outrigger.metrics.internal.rules.RuleCache;
+import dev.outrigger.metrics.internal.rules.RuleOutcome;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import dev.outrigger.metrics.internal.rules.Series;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class LeafNode {
     /** The rows of the latest value by their index, if it was a table. */
     Map<List<Leaf.Key>, LeafNode> rows = Map.of();
 
-    private @Nullable Plan plan;
+    private @Nullable RuleCache plan;
     private @Nullable CompositeType type;
     private List<String> index = List.of();
     private List<Item> items = List.of();
@@ -31,13 +31,13 @@ final class LeafNode {
     /** An item of composite data, or a column of a row that is not part of its index. */
     record Item(String name, LeafNode node) {}
 
-    private record Labelled(Series series, Map<String, String> labels, Outcome outcome) {}
+    private record Labelled(Series series, Map<String, String> labels, RuleOutcome outcome) {}
 
     LeafNode(Leaf leaf) {
         this.leaf = leaf;
     }
 
-    Plan plan(RuleSet rules) {
+    RuleCache plan(RuleSet rules) {
         if (plan == null) {
             plan = rules.plan(leaf);
         }
@@ -46,7 +46,7 @@ final class LeafNode {
 
     /** Adds the labels of a customizer. Returns the same instance while the series and the labels are the same instances. */
     @SuppressWarnings("ReferenceEquality")
-    Outcome withLabels(Series series, Map<String, String> labels, RuleSet rules) {
+    RuleOutcome withLabels(Series series, Map<String, String> labels, RuleSet rules) {
         if (labelled == null || labelled.series != series || labelled.labels != labels) {
             labelled = new Labelled(series, labels, rules.withLabels(series, labels));
         }

@@ -1,6 +1,6 @@
 package dev.outrigger.metrics.internal.jmx;
 
-import dev.outrigger.metrics.internal.jmx.JmxBean.Kind;
+import dev.outrigger.metrics.internal.jmx.JmxBeanReader.Kind;
 import dev.outrigger.metrics.internal.rules.Leaf;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,7 +90,7 @@ final class RuleAttributes {
         this.kind = new Kind(bean.getDomain().intern(), type, null);
     }
 
-    /** See {@link JmxBean#kind()}. For any thread. */
+    /** See {@link JmxBeanReader#kind()}. For any thread. */
     Object kind() {
         return kind;
     }
@@ -125,7 +125,7 @@ final class RuleAttributes {
             refresh(server);
         }
         if (scrapesUntilRetry-- <= 0) {
-            scrapesUntilRetry = JmxBean.SCRAPES_UNTIL_REFRESH_OF_FIXED - 1;
+            scrapesUntilRetry = JmxBeanReader.SCRAPES_UNTIL_REFRESH_OF_FIXED - 1;
             slots.values().stream().filter(slot -> slot.use == Use.PAUSED).forEach(this::resume);
         }
         List<Value> values = ask(server);
@@ -138,7 +138,7 @@ final class RuleAttributes {
     }
 
     /** Reports each readable attribute that has none of these values. */
-    void reportUnread(List<Value> values, RuleBean.Observer observer) {
+    void reportUnread(List<Value> values, RuleBeanReader.Observer observer) {
         Set<Slot> read = values.stream().map(Value::slot).collect(Collectors.toSet());
         slots.values().stream()
                 .filter(slot -> !read.contains(slot))
@@ -163,7 +163,8 @@ final class RuleAttributes {
         }
         stale |= !now.equals(slots);
         slots = now.size() > 1 ? now : Map.copyOf(now); // A small map, for the many MBeans that have one value.
-        scrapesLeft.set((fixed ? JmxBean.SCRAPES_UNTIL_REFRESH_OF_FIXED : JmxBean.SCRAPES_UNTIL_REFRESH) - 1);
+        scrapesLeft.set(
+                (fixed ? JmxBeanReader.SCRAPES_UNTIL_REFRESH_OF_FIXED : JmxBeanReader.SCRAPES_UNTIL_REFRESH) - 1);
     }
 
     private Slot slot(MBeanAttributeInfo attribute, @Nullable String certainType) {

@@ -2,9 +2,9 @@ package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.jmx.RuleScrapes.Part;
-import dev.outrigger.metrics.internal.jmx.RuleScrapes.Start;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.jmx.RuleScrapeCache.Part;
+import dev.outrigger.metrics.internal.jmx.RuleScrapeCache.Start;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class RuleCalls extends SourceCalls<Part> {
     private final RuleExplanations explanations;
 
     /** Written by the first call, of which only one runs at a time. */
-    private volatile @Nullable RuleScrapes current;
+    private volatile @Nullable RuleScrapeCache current;
 
     /** For a scrape whose first call has no value. */
     private volatile long latestStartNanos;
@@ -62,20 +62,20 @@ public final class RuleCalls extends SourceCalls<Part> {
     }
 
     @Override
-    protected List<Collected> families(List<Part> values) {
+    protected List<CollectionResult> families(List<Part> values) {
         if (!values.isEmpty() && values.get(0) instanceof Start start) {
             return start.scrapes().end(start, values);
         }
         return List.copyOf(ScrapeStatus.of(0, System.nanoTime() - latestStartNanos, true));
     }
 
-    private Optional<RuleScrapes> scrapesWith(RuleSet set) {
+    private Optional<RuleScrapeCache> scrapesWith(RuleSet set) {
         return Optional.ofNullable(current).filter(scrapes -> scrapes.isFor(set));
     }
 
-    private RuleScrapes replaceScrapes(RuleSet set) {
-        Optional.ofNullable(current).ifPresent(RuleScrapes::replace);
-        RuleScrapes scrapes = new RuleScrapes(set, selection);
+    private RuleScrapeCache replaceScrapes(RuleSet set) {
+        Optional.ofNullable(current).ifPresent(RuleScrapeCache::replace);
+        RuleScrapeCache scrapes = new RuleScrapeCache(set, selection);
         current = scrapes;
         return scrapes;
     }

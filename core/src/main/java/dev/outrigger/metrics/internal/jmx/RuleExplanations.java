@@ -3,8 +3,8 @@ package dev.outrigger.metrics.internal.jmx;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.jmx.Explanation.Section;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.jmx.RuleExplanationText.Section;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the MBeans for an {@link Explanation}, in calls and with plans that no scrape shares. It remembers only the calls
+ * Reads the MBeans for an {@link RuleExplanationText}, in calls and with plans that no scrape shares. It remembers only the calls
  * that hang, so that repeated requests do not add threads. Safe for any thread; one request runs at a time.
  */
 final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
@@ -29,7 +29,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
     private final Supplier<MBeanServer> server;
     private final JmxSelection selection;
     private final Supplier<RuleSet> rules;
-    private final Function<RuleSet, Optional<RuleScrapes>> scrapes;
+    private final Function<RuleSet, Optional<RuleScrapeCache>> scrapes;
     private final Lock turn = new ReentrantLock();
 
     /** The pattern and the values of the current request. Guarded by {@link #turn}: a collection asks on its caller's thread. */
@@ -40,7 +40,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
     /** The value of a call. */
     sealed interface Part {}
 
-    private record Begun(Explanation explanation) implements Part {}
+    private record Begun(RuleExplanationText explanation) implements Part {}
 
     private record Read(Section section) implements Part {}
 
@@ -50,7 +50,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
             Supplier<MBeanServer> server,
             JmxSelection selection,
             Supplier<RuleSet> rules,
-            Function<RuleSet, Optional<RuleScrapes>> scrapes) {
+            Function<RuleSet, Optional<RuleScrapeCache>> scrapes) {
         this.server = server;
         this.selection = selection;
         this.rules = rules;
@@ -79,7 +79,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
             MBeanServer target = server.get();
             List<ObjectName> names =
                     target.queryNames(mbeans, null).stream().sorted().toList();
-            Explanation explanation = new Explanation(mbeans, names.size(), rules.get(), selection);
+            RuleExplanationText explanation = new RuleExplanationText(mbeans, names.size(), rules.get(), selection);
             List<SectionCall> calls = names.stream()
                     .map(name -> new SectionCall(name, explanation, target))
                     .toList();
@@ -88,7 +88,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
     }
 
     @Override
-    protected List<Collected> families(List<Part> values) {
+    protected List<CollectionResult> families(List<Part> values) {
         parts.addAll(values);
         return List.of();
     }
@@ -106,7 +106,8 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
         return begun.explanation.text(sections, failures, scrapes.apply(begun.explanation.rules()));
     }
 
-    private record SectionCall(ObjectName bean, Explanation explanation, MBeanServer server) implements HostCall<Part> {
+    private record SectionCall(ObjectName bean, RuleExplanationText explanation, MBeanServer server)
+            implements HostCall<Part> {
 
         @Override
         public String name() {
@@ -120,7 +121,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
 
         @Override
         public Object kind() {
-            return new JmxBean.Kind(bean.getDomain(), bean.getKeyProperty("type"), null);
+            return new JmxBeanReader.Kind(bean.getDomain(), bean.getKeyProperty("type"), null);
         }
 
         @Override

@@ -2,14 +2,14 @@ package dev.outrigger.metrics.internal.jmx;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
-import dev.outrigger.metrics.internal.jmx.RuleBean.Loss;
-import dev.outrigger.metrics.internal.jmx.RuleBean.Reading;
+import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Layout;
+import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Loss;
+import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Reading;
 import dev.outrigger.metrics.internal.jmx.RuleFamily.Member;
-import dev.outrigger.metrics.internal.model.Collected;
+import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.SampleLoss;
-import dev.outrigger.metrics.internal.rules.Outcome.Lost;
+import dev.outrigger.metrics.internal.rules.RuleOutcome.Lost;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -98,9 +98,9 @@ final class RuleFamilies {
      * @param layouts also those of MBeans that were not read, so that the types and labels of the others do not change
      * @param readings for each layout its reading, or null
      */
-    List<Collected> fill(List<Layout> layouts, List<@Nullable Reading> readings) {
+    List<CollectionResult> fill(List<Layout> layouts, List<@Nullable Reading> readings) {
         Collection<RuleFamily> families = group(layouts);
-        List<Collected> collected = new ArrayList<>();
+        List<CollectionResult> collected = new ArrayList<>();
         Map<Lost, List<Loss>> byCause = new LinkedHashMap<>();
         Consumer<Loss> losses = loss ->
                 byCause.computeIfAbsent(loss.lost(), any -> new ArrayList<>()).add(loss);

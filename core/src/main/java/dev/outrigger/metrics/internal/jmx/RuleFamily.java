@@ -2,15 +2,15 @@ package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleSuffix;
-import dev.outrigger.metrics.internal.jmx.RuleBean.Layout;
-import dev.outrigger.metrics.internal.jmx.RuleBean.Loss;
+import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Layout;
+import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Loss;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
 import dev.outrigger.metrics.internal.model.SuffixSet;
-import dev.outrigger.metrics.internal.rules.Outcome.Lost;
+import dev.outrigger.metrics.internal.rules.RuleOutcome.Lost;
 import dev.outrigger.metrics.internal.rules.Series;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fromRegistry whether a metrics library has collected it, which allows more than the formats do
  */
-public record Family(Metadata metadata, Samples content, boolean fromRegistry) implements Collected {
+public record Family(Metadata metadata, Samples content, boolean fromRegistry) implements CollectionResult {
 
     /** Returns a new reader of all samples, which passes the errors of invalid ones to {@code losses}. */
     public SampleReader read(Consumer<Throwable> losses) {

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** Collects the labels of one series. For one thread. */
 final class LabelList {
 
-    private final Naming naming;
+    private final ExporterNaming naming;
     private final Map<String, String> labels = new TreeMap<>();
     private @Nullable String fault;
 
-    LabelList(Naming naming) {
+    LabelList(ExporterNaming naming) {
         this.naming = naming;
     }
 
@@ -43,7 +43,7 @@ final class LabelList {
         return fault;
     }
 
-    FixedLabels encode(@Nullable Pool pool) {
+    FixedLabels encode(@Nullable Interner pool) {
         if (pool == null) {
             return FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
         }

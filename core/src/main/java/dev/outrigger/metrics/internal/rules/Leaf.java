@@ -38,6 +38,6 @@ public record Leaf(
     }
 
     String attribute(boolean snakeCase) {
-        return snakeCase ? Naming.snakeCase(attribute) : attribute;
+        return snakeCase ? ExporterNaming.snakeCase(attribute) : attribute;
     }
 }

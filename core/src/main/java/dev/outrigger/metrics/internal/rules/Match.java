@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 final class Match {
 
     private final Rule rule;
-    private final Texts texts;
+    private final MatchInputs texts;
     private final Matcher groups;
 
     /** An outcome, and the number if it is a series. */
-    record Result(Outcome outcome, double number) {
+    record Result(RuleOutcome outcome, double number) {
 
-        static final Result NO_MATCH = new Result(new Outcome.Dropped(null, "no rule matches"));
+        static final Result NO_MATCH = new Result(new RuleOutcome.Dropped(null, "no rule matches"));
 
-        Result(Outcome outcome) {
+        Result(RuleOutcome outcome) {
             this(outcome, Double.NaN);
         }
     }
@@ -33,23 +33,23 @@ final class Match {
             this.reason = reason;
         }
 
-        Outcome.Lost loss(Rule rule) {
-            return new Outcome.Lost(rule, reason);
+        RuleOutcome.Lost loss(Rule rule) {
+            return new RuleOutcome.Lost(rule, reason);
         }
     }
 
-    private Match(Rule rule, Texts texts, Matcher groups) {
+    private Match(Rule rule, MatchInputs texts, Matcher groups) {
         this.rule = rule;
         this.texts = texts;
         this.groups = groups;
     }
 
     /** Returns the match of a rule, or null if there is none. */
-    static @Nullable Match find(Rule rule, Texts texts) throws TooCostlyException {
-        Matcher groups = rule.pattern.matcher(Budget.limit(texts.whole(rule)));
+    static @Nullable Match find(Rule rule, MatchInputs texts) throws TooCostlyException {
+        Matcher groups = rule.pattern.matcher(MatchBudget.limit(texts.whole(rule)));
         try {
             return groups.matches() ? new Match(rule, texts, groups) : null;
-        } catch (Budget.ExceededException e) {
+        } catch (MatchBudget.ExceededException e) {
             throw new TooCostlyException("The pattern backtracks too much on this text. Begin it with literal text,"
                     + " replace .* by a narrower class such as [^,]*, or exclude the attribute.");
         } catch (StackOverflowError e) {
@@ -65,11 +65,11 @@ final class Match {
         return rule.seriesTemplates.stream().anyMatch(this::readsValue);
     }
 
-    boolean readsValue(Template template) {
+    boolean readsValue(ReplacementTemplate template) {
         return !rule.fields.cache() && template.readsFrom(texts.head(rule).length(), groups);
     }
 
-    String expand(Template template) {
+    String expand(ReplacementTemplate template) {
         return template.expand(groups, texts.whole(rule));
     }
 
@@ -77,38 +77,38 @@ final class Match {
     Result result(Object value, RuleSet rules) {
         double number;
         if (rule.value != null && rule.value.fault != null) {
-            return new Result(new Outcome.Lost(rule, rule.value.fault));
+            return new Result(new RuleOutcome.Lost(rule, rule.value.fault));
         } else if (rule.value != null) {
             try {
                 number = Double.parseDouble(expand(rule.value)) * rule.fields.valueFactor();
             } catch (NumberFormatException e) {
-                return new Result(new Outcome.Dropped(rule, "the rule's value is not a number"));
+                return new Result(new RuleOutcome.Dropped(rule, "the rule's value is not a number"));
             }
         } else if (value instanceof Number given) {
             number = given.doubleValue() * rule.fields.valueFactor();
         } else if (value instanceof Boolean flag) {
             number = flag ? 1 : 0;
         } else {
-            return new Result(new Outcome.Dropped(rule, "the value is text, and the rule sets no value"));
+            return new Result(new RuleOutcome.Dropped(rule, "the value is text, and the rule sets no value"));
         }
         // A string can be long, and the pool would keep its parts after the MBean is gone.
         return new Result(series(rules.naming(), value instanceof String ? null : rules.pool), number);
     }
 
-    private Outcome series(Naming naming, @Nullable Pool pool) {
+    private RuleOutcome series(ExporterNaming naming, @Nullable Interner pool) {
         String name = naming.metric(rule.name == null ? defaultName() : expand(rule.name));
         if (name.isEmpty() && (rule.name == null || rule.name.fault == null)) {
-            return new Outcome.Dropped(rule, "the name is empty");
+            return new RuleOutcome.Dropped(rule, "the name is empty");
         }
-        for (Template template : rule.seriesTemplates) {
+        for (ReplacementTemplate template : rule.seriesTemplates) {
             if (template.fault != null) {
-                return new Outcome.Lost(rule, template.fault);
+                return new RuleOutcome.Lost(rule, template.fault);
             }
         }
         LabelList labels = labels(naming);
         String fault = labels.fault();
         if (fault != null) {
-            return new Outcome.Lost(rule, fault);
+            return new RuleOutcome.Lost(rule, fault);
         }
         String value = texts.value(rule);
         int colon = value.lastIndexOf(':');
@@ -132,7 +132,7 @@ final class Match {
         return name.append('_').append(leaf.attribute(rule.fields.snakeCase())).toString();
     }
 
-    private LabelList labels(Naming naming) {
+    private LabelList labels(ExporterNaming naming) {
         LabelList labels = new LabelList(naming);
         if (rule.name == null) {
             List<Leaf.Key> keys = texts.leaf.keys();
@@ -148,7 +148,7 @@ final class Match {
         return labels;
     }
 
-    private static String share(String text, @Nullable Pool pool) {
+    private static String share(String text, @Nullable Interner pool) {
         return pool == null ? text : pool.share(text);
     }
 }

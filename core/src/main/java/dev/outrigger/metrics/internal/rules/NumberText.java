@@ -2,7 +2,7 @@ package dev.outrigger.metrics.internal.rules;
 
 import java.util.regex.Pattern;
 
-/** The texts that Java writes for numbers. A {@link Decision} holds for all of them. */
+/** The texts that Java writes for numbers. A {@link NumberDecision} holds for all of them. */
 final class NumberText {
 
     /** Every character that such a text can have. */

@@ -26,21 +26,21 @@ public final class Rule {
             @Nullable String origin) {}
 
     /** The templates of one label. */
-    record Label(Template name, Template value) {}
+    record Label(ReplacementTemplate name, ReplacementTemplate value) {}
 
     /** A rule without a pattern also matches a text with a line break. */
     private static final Pattern EVERYTHING = Pattern.compile(".*", Pattern.DOTALL);
 
     final Fields fields;
     final Pattern pattern;
-    final Outline outline;
-    final @Nullable Template name;
-    final @Nullable Template help;
-    final @Nullable Template value;
+    final PatternAnalysis outline;
+    final @Nullable ReplacementTemplate name;
+    final @Nullable ReplacementTemplate help;
+    final @Nullable ReplacementTemplate value;
     final List<Label> labels;
 
     /** The templates of the name, the help and the labels. */
-    final List<Template> seriesTemplates;
+    final List<ReplacementTemplate> seriesTemplates;
 
     private final int index;
 
@@ -48,14 +48,16 @@ public final class Rule {
         this.index = index;
         this.fields = fields;
         this.pattern = fields.pattern == null ? EVERYTHING : compile(fields.pattern);
-        this.outline = OutlineParser.parse(fields.pattern == null ? "^(?s).*" : fields.pattern);
+        this.outline = PatternParser.parse(fields.pattern == null ? "^(?s).*" : fields.pattern);
         Matcher groups = emptyMatch(pattern);
-        this.name = fields.name == null ? null : Template.parse(fields.name, groups);
-        this.help = fields.help == null ? null : Template.parse(fields.help, groups);
-        this.value = fields.value == null || fields.value.isEmpty() ? null : Template.parse(fields.value, groups);
+        this.name = fields.name == null ? null : ReplacementTemplate.parse(fields.name, groups);
+        this.help = fields.help == null ? null : ReplacementTemplate.parse(fields.help, groups);
+        this.value =
+                fields.value == null || fields.value.isEmpty() ? null : ReplacementTemplate.parse(fields.value, groups);
         this.labels = fields.labels.entrySet().stream()
-                .map(label ->
-                        new Label(Template.parse(label.getKey(), groups), Template.parse(label.getValue(), groups)))
+                .map(label -> new Label(
+                        ReplacementTemplate.parse(label.getKey(), groups),
+                        ReplacementTemplate.parse(label.getValue(), groups)))
                 .toList();
         this.seriesTemplates = Stream.concat(
                         Stream.concat(Stream.ofNullable(name), Stream.ofNullable(help)),
@@ -98,7 +100,7 @@ public final class Rule {
 
     /** Returns the text that this rule sees. */
     public String text(Leaf leaf, Object value) {
-        return new Texts(leaf, String.valueOf(value)).whole(this);
+        return new MatchInputs(leaf, String.valueOf(value)).whole(this);
     }
 
     @Override

@@ -10,15 +10,16 @@ import javax.management.ObjectName;
 /** All rules and options of a source. Thread-safe. */
 public final class RuleSet {
 
-    final Pool pool = new Pool();
+    final Interner pool = new Interner();
 
     private final List<Rule> rules;
     private final boolean setsValues;
-    private final Naming naming;
-    private final Selection selection;
-    private final List<Customizer> customizers;
+    private final ExporterNaming naming;
+    private final BeanSelection selection;
+    private final List<BeanCustomizer> customizers;
 
-    public RuleSet(List<Rule.Fields> rules, Naming naming, Selection selection, List<Customizer> customizers) {
+    public RuleSet(
+            List<Rule.Fields> rules, ExporterNaming naming, BeanSelection selection, List<BeanCustomizer> customizers) {
         this.rules = IntStream.range(0, rules.size())
                 .mapToObj(i -> new Rule(i, rules.get(i)))
                 .toList();
@@ -37,32 +38,32 @@ public final class RuleSet {
         return setsValues;
     }
 
-    public Naming naming() {
+    public ExporterNaming naming() {
         return naming;
     }
 
-    public Selection selection() {
+    public BeanSelection selection() {
         return selection;
     }
 
     /** Returns the first customizer that fits an MBean. */
-    public Optional<Customizer> customizer(ObjectName bean) {
+    public Optional<BeanCustomizer> customizer(ObjectName bean) {
         return customizers.stream().filter(each -> each.fits(bean)).findFirst();
     }
 
     /** Returns a new plan. It does its work when it is first asked. */
-    public Plan plan(Leaf leaf) {
-        return new Plan(this, leaf);
+    public RuleCache plan(Leaf leaf) {
+        return new RuleCache(this, leaf);
     }
 
     /** Returns a series with the labels of a customizer, given by attribute, or the loss if a name is invalid or taken. */
-    public Outcome withLabels(Series series, Map<String, String> attributes) {
+    public RuleOutcome withLabels(Series series, Map<String, String> attributes) {
         LabelList labels = new LabelList(naming);
         labels.addAll(series.labels());
         attributes.forEach(labels::add);
         String fault = labels.fault();
         if (fault != null) {
-            return new Outcome.Lost(series.rule(), fault);
+            return new RuleOutcome.Lost(series.rule(), fault);
         }
         FixedLabels all = labels.encode(null);
         return new Series(

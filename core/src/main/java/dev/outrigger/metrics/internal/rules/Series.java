@@ -22,7 +22,7 @@ public record Series(
         FixedLabels labels,
         @Nullable String ownHelp,
         @Nullable String valueHead)
-        implements Outcome {
+        implements RuleOutcome {
 
     /** Returns the help text. It may be built at each call. */
     public String help() {

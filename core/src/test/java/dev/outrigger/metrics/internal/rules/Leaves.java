@@ -24,11 +24,11 @@ final class Leaves {
     }
 
     /** Returns the line of the sample, or {@code dropped} or {@code lost}. */
-    static String sample(Plan plan, Object value) {
-        Outcome outcome = plan.apply(value);
+    static String sample(RuleCache plan, Object value) {
+        RuleOutcome outcome = plan.apply(value);
         if (outcome instanceof Series series) {
             return series.name() + series.labels() + " " + plan.number();
         }
-        return outcome instanceof Outcome.Lost ? "lost" : "dropped";
+        return outcome instanceof RuleOutcome.Lost ? "lost" : "dropped";
     }
 }

@@ -170,7 +170,7 @@ class RandomPlansTest {
             RuleSet rules = RuleSets.of(
                     random.ints(1 + random.nextInt(2)).mapToObj(n -> rule()).toArray(JmxRule.Builder[]::new));
             Leaf leaf = new Leaf(any(WORDS), List.of(new Leaf.Key("k", any(WORDS))), List.of(), any(WORDS), null);
-            Plan plan = rules.plan(leaf);
+            RuleCache plan = rules.plan(leaf);
             for (Object value : VALUES) {
                 compare(rules, plan, value);
             }
@@ -183,8 +183,8 @@ class RandomPlansTest {
                 .allSatisfy((kind, count) -> assertThat(count).as(kind).isGreaterThan(plans / 20));
     }
 
-    private static void compare(RuleSet rules, Plan plan, Object value) {
-        Outcome outcome = plan.apply(value);
+    private static void compare(RuleSet rules, RuleCache plan, Object value) {
+        RuleOutcome outcome = plan.apply(value);
         if (outcome.toString().contains("backtracks") || outcome.toString().contains("too costly")) {
             // The naive match might never end.
             return;
@@ -196,7 +196,7 @@ class RandomPlansTest {
         String expected;
         try {
             expected = naive(rules, plan.leaf(), value);
-        } catch (Budget.ExceededException e) {
+        } catch (MatchBudget.ExceededException e) {
             return; // The plan has seen without backtracking that the pattern cannot match.
         }
         if (!actual.equals(expected)
@@ -211,7 +211,7 @@ class RandomPlansTest {
         for (Rule rule : rules.rules()) {
             Rule.Fields fields = rule.fields();
             String text = leaf.text(fields.snakeCase()) + ": " + (fields.cache() ? "<cache>" : value);
-            Matcher match = rule.pattern.matcher(Budget.limit(text));
+            Matcher match = rule.pattern.matcher(MatchBudget.limit(text));
             if (!match.matches()) {
                 continue;
             }

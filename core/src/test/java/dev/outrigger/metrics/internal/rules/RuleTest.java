@@ -47,7 +47,7 @@ class RuleTest {
         assertThat(sample("x\n", rule("a<", "x").value("1"))).isEqualTo("dropped");
         assertThat(sample("x\ny", rule("(?s): .*", "x").value("1"))).isEqualTo("x{} 1.0");
         assertThat(sample("x\ny", rule("a<", "x").value("1").cache(true))).isEqualTo("x{} 1.0");
-        Plan withoutPattern = RuleSets.of(JmxRule.builder()).plan(leaf("a:k=v", "x\ny"));
+        RuleCache withoutPattern = RuleSets.of(JmxRule.builder()).plan(leaf("a:k=v", "x\ny"));
         assertThat(Leaves.sample(withoutPattern, 1)).isEqualTo("a_v_x_y{} 1.0");
     }
 
@@ -97,12 +97,12 @@ class RuleTest {
 
     @Test
     void snakeCaseChangesOnlyTheAttributeAndBeforeTheMatch() {
-        Plan plan = RuleSets.of(rule("<(\\w+)>(in_item)", "$1_$2").attrNameSnakeCase(true))
+        RuleCache plan = RuleSets.of(rule("<(\\w+)>(in_item)", "$1_$2").attrNameSnakeCase(true))
                 .plan(leaf("f:k=v", "inItem", "OutEr"));
 
         assertThat(Leaves.sample(plan, 3)).isEqualTo("OutEr_in_item{} 3.0");
         assertThat(List.of("GCTimeMs", "_Ab", "A B", "ÄbÖc_Dé9Xİx", ""))
-                .map(Naming::snakeCase)
+                .map(ExporterNaming::snakeCase)
                 .containsExactly("gctime_ms", "_ab", "a _b", "äb_öc_dé9_xix", "");
     }
 
@@ -114,7 +114,7 @@ class RuleTest {
 
     @Test
     void theDefaultNameJoinsDomainFirstKeyPathAndAttribute() {
-        Plan plan = RuleSets.of(JmxRule.builder().attrNameSnakeCase(true))
+        RuleCache plan = RuleSets.of(JmxRule.builder().attrNameSnakeCase(true))
                 .plan(leaf("9d:k=_v_,e=,q=\"a\",9z=1,A-b=2", "inItem", "OutEr"));
 
         assertThat(Leaves.sample(plan, 3))
@@ -173,7 +173,7 @@ class RuleTest {
 
     @Test
     void theObjectNameIsTheMatchedTextBeforeItsLastColon() {
-        Plan plan =
+        RuleCache plan =
                 RuleSets.of(rule("a<", "x").value("1").attrNameSnakeCase(true)).plan(LEAF);
 
         assertThat(((Series) plan.apply(5)).objectName()).isEqualTo("a<type=T, name=N><>gctime_ms");
@@ -205,7 +205,7 @@ class RuleTest {
 
     @Test
     void exclusionWinsAndOneIncludedAttributeHidesAllOthers() throws Exception {
-        Selection selection = RuleSets.of(JmxRules.builder()
+        BeanSelection selection = RuleSets.of(JmxRules.builder()
                         .includeObjectNames("a:*")
                         .excludeObjectNames("a:k=2,*")
                         .includeObjectNameAttributes("a:z=1,k=1", List.of("X", "Y"))
@@ -240,7 +240,7 @@ class RuleTest {
         assertThat(rules.customizer(new ObjectName("b:type=T"))).isEmpty();
         assertThat(((Series) rules.withLabels(series, Map.of("Two", "2"))).labels())
                 .hasToString("{name=\"N\",two=\"2\"}");
-        assertThat(rules.withLabels(series, Map.of("Name", "2"))).isInstanceOf(Outcome.Lost.class);
+        assertThat(rules.withLabels(series, Map.of("Name", "2"))).isInstanceOf(RuleOutcome.Lost.class);
     }
 
     private static String sample(Object value, JmxRule.Builder... rules) {

@@ -10,7 +10,7 @@ final class ArrayBodyWriter implements BodyWriter {
     private final ResponseWriter responseWriter;
     private final SendBuffer sendBuffer;
     private final ByteBufAllocator allocator;
-    private final UnreadBodies unreadBodies;
+    private final UnsentResponseLimit unreadBodies;
     private final byte[] body;
     private int sentBytes;
     private boolean ended;
@@ -19,7 +19,7 @@ final class ArrayBodyWriter implements BodyWriter {
             ResponseWriter responseWriter,
             SendBuffer sendBuffer,
             ByteBufAllocator allocator,
-            UnreadBodies unreadBodies,
+            UnsentResponseLimit unreadBodies,
             byte[] body) {
         this.responseWriter = responseWriter;
         this.sendBuffer = sendBuffer;

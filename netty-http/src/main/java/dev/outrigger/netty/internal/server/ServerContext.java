@@ -22,7 +22,7 @@ public record ServerContext(
         HttpLimits limits,
         ConnectionRegistry connections,
         AuditBacklog auditBacklog,
-        UnreadBodies unreadBodies,
+        UnsentResponseLimit unreadBodies,
         Dispatcher dispatcher,
         WorkerPools workerPools,
         CachedClock clock,

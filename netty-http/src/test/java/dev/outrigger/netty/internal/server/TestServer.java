@@ -96,7 +96,7 @@ public final class TestServer implements AutoCloseable {
                 HttpLimits.DEFAULT,
                 connections,
                 new AuditBacklog(maxConnections),
-                new UnreadBodies(),
+                new UnsentResponseLimit(),
                 new Dispatcher(endpointTable, accessControl),
                 workerPools,
                 clock,

@@ -56,12 +56,12 @@ public final class CalendarSchedule implements Schedule {
     }
 
     @Override
-    public Span ageOfLast(long runs) {
+    public DurationRange ageOfLast(long runs) {
         return new CronCycle(cron).ageOfLast(runs);
     }
 
     @Override
-    public Span ageOfLast(int periods, ChronoUnit unit) {
+    public DurationRange ageOfLast(int periods, ChronoUnit unit) {
         return new CronCycle(cron).ageOfLast(periods, unit);
     }
 

@@ -55,8 +55,8 @@ final class CronCycle {
     }
 
     /** See {@link Schedule#ageOfLast(long)}. */
-    Span ageOfLast(long runs) {
-        return new Span(
+    DurationRange ageOfLast(long runs) {
+        return new DurationRange(
                 Duration.ofSeconds(distances(runs - 1).getMin()),
                 Duration.ofSeconds(distances(runs).getMax()));
     }
@@ -86,7 +86,7 @@ final class CronCycle {
     }
 
     /** See {@link Schedule#ageOfLast(int, ChronoUnit)}. */
-    Span ageOfLast(int periods, ChronoUnit unit) {
+    DurationRange ageOfLast(int periods, ChronoUnit unit) {
         long[] period =
                 Arrays.stream(days).mapToLong(day -> periodOf(day, unit)).toArray();
         int[] firstDays = IntStream.range(0, days.length)
@@ -99,7 +99,7 @@ final class CronCycle {
                 .toArray();
         // The oldest is the last run of its period, and gives way at the first run of a new period.
         int withinDay = times[0] - times[times.length - 1];
-        return new Span(
+        return new DurationRange(
                 Duration.ofSeconds(
                         Math.max(0, distances(lastDays, firstDays, periods - 1L).getMin() + withinDay)),
                 Duration.ofSeconds(distances(lastDays, firstDays, periods).getMax() + withinDay));

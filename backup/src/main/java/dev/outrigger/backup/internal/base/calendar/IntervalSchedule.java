@@ -34,16 +34,16 @@ public record IntervalSchedule(Duration interval) implements Schedule {
     }
 
     @Override
-    public Span ageOfLast(long runs) {
-        return new Span(interval.multipliedBy(runs - 1), interval.multipliedBy(runs));
+    public DurationRange ageOfLast(long runs) {
+        return new DurationRange(interval.multipliedBy(runs - 1), interval.multipliedBy(runs));
     }
 
     /** Months and years have their average length here. */
     @Override
-    public Span ageOfLast(int periods, ChronoUnit unit) {
+    public DurationRange ageOfLast(int periods, ChronoUnit unit) {
         double runsInPeriod = (double) unit.getDuration().toMillis() / interval.toMillis();
         // The newest period may have just begun, and the oldest keeps its last run.
-        Span ofPeriods = new Span(
+        DurationRange ofPeriods = new DurationRange(
                 interval.multipliedBy((long) Math.floor((periods - 2) * runsInPeriod) + 1),
                 interval.multipliedBy((long) Math.ceil((periods - 1) * runsInPeriod) + 1));
         return ofPeriods.orLonger(ageOfLast(periods));

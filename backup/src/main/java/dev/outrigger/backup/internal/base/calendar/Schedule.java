@@ -31,10 +31,10 @@ public sealed interface Schedule permits IntervalSchedule, CalendarSchedule {
     long runsIn(Duration duration);
 
     /** Returns how old the oldest of the last runs is, from just after a run until just before the next. */
-    Span ageOfLast(long runs);
+    DurationRange ageOfLast(long runs);
 
     /** Returns how old the oldest run is, if each of the last days, weeks, months or years that have a run keeps its last one. */
-    Span ageOfLast(int periods, ChronoUnit unit);
+    DurationRange ageOfLast(int periods, ChronoUnit unit);
 
     /** Returns words such as {@code 4 backups a day}, for the noun {@code backup}. */
     String frequency(String noun);

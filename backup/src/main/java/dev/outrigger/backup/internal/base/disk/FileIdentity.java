@@ -15,7 +15,7 @@ import java.util.Optional;
  * the ctime, because the hard link of each snapshot changes it.
  *
  * @param modifiedNanos the time of the last write, since the epoch
- * @param endsHash see {@link FileEnds#hash}
+ * @param endsHash see {@link FileHeadAndTail#hash}
  */
 public record FileIdentity(long device, long inode, long bytes, long modifiedNanos, long endsHash) {
 
@@ -25,7 +25,7 @@ public record FileIdentity(long device, long inode, long bytes, long modifiedNan
      * @param bytes the length for which the ends were read
      * @return empty if the file has another length, or the file system has no inodes or no times
      */
-    public static Optional<FileIdentity> of(Path file, long bytes, FileEnds ends) throws IOException {
+    public static Optional<FileIdentity> of(Path file, long bytes, FileHeadAndTail ends) throws IOException {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
             return Optional.empty();
         }

@@ -36,7 +36,7 @@ public final class Identities {
      * @throws dev.outrigger.file.UnusableFileException if a file is empty or has a line that is no key, or all keys are skipped
      */
     public static Identities parse(List<KeyText> texts) {
-        return TypedIdentities.parse(texts);
+        return IdentityParser.parse(texts);
     }
 
     static Identities absent(String reason) {
@@ -80,7 +80,9 @@ public final class Identities {
      * @param stored is not closed with the result if it is encrypted
      */
     public InputStream decrypting(InputStream stored, Recipients recipients) {
-        return recipients.encrypt() ? Age.decrypting(stored, keyOf(recipients).orElseThrow()) : stored;
+        return recipients.encrypt()
+                ? AgeStreams.decrypting(stored, keyOf(recipients).orElseThrow())
+                : stored;
     }
 
     @Override

@@ -44,7 +44,7 @@ public record Recipients(List<String> keys) {
      * @throws IllegalArgumentException if a key is malformed, or a text has none
      */
     public static Recipients parse(String... texts) {
-        return TypedRecipients.parse(texts).usable();
+        return RecipientParser.parse(texts).usable();
     }
 
     /** Reads what {@link #write} has written. */
@@ -66,7 +66,7 @@ public record Recipients(List<String> keys) {
 
     /** Returns a stream that encrypts to these recipients, of which there must be some. Closing it completes the file, and leaves the given stream open. */
     public OutputStream encrypting(OutputStream out) throws IOException {
-        return Age.encrypting(out, keys);
+        return AgeStreams.encrypting(out, keys);
     }
 
     /** Returns a document as it is stored. */

@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.base.disk.DiskSync;
 import dev.outrigger.backup.internal.base.disk.SyncingOutputStream;
-import dev.outrigger.backup.internal.host.RestoredNames;
+import dev.outrigger.backup.internal.host.RestorePathMapper;
 import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.file.internal.FileModes;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class DirectoryDestination extends ArchiveDestination {
     private OutputStream createFile(ArchivedFile archived) throws IOException {
         syncLargeFile();
         String name = archived.name().value();
-        Path file = RestoredNames.resolve(root, name, "file");
+        Path file = RestorePathMapper.resolve(root, name, "file");
         String directory = directoryOf(name);
         if (!directory.equals(currentDirectory) || unsyncedFiles.size() == MAX_UNSYNCED) {
             syncFiles();

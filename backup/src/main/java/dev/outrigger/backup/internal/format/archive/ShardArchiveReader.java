@@ -37,7 +37,7 @@ public final class ShardArchiveReader {
     private final TransferControl transferControl;
 
     private final byte[] buffer = new byte[CHUNK_BYTES];
-    private final EntryNames names = new EntryNames();
+    private final EntryNameCheck names = new EntryNameCheck();
 
     private final Set<String> directories = new HashSet<>();
 
@@ -122,7 +122,7 @@ public final class ShardArchiveReader {
 
     /** Extracts the files of a list, and compares them with the checksums that follow. */
     private void extractGroup(List<ArchivedFile> list) throws IOException, InterruptedException {
-        ListedFiles files = register(list);
+        ExpectedFiles files = register(list);
         Checksums found = new Checksums(files.size());
         Optional<TarEntry> entry = archive.next();
         for (; entry.isPresent() && !isFileNamed(entry.orElseThrow(), Checksums.ENTRY_NAME); entry = archive.next()) {
@@ -178,7 +178,7 @@ public final class ShardArchiveReader {
     }
 
     /** Checks the names of a list, and that there are not more files than expected. */
-    private ListedFiles register(List<ArchivedFile> files) throws CorruptArchiveException {
+    private ExpectedFiles register(List<ArchivedFile> files) throws CorruptArchiveException {
         listedFiles += files.size();
         if (listedFiles > expected.entries()) {
             throw otherNumberOfFiles();
@@ -190,7 +190,7 @@ public final class ShardArchiveReader {
                 throw CorruptArchiveException.inEntry(HeaderDocument.ENTRY_NAME, e);
             }
         }
-        return new ListedFiles(files);
+        return new ExpectedFiles(files);
     }
 
     private CorruptArchiveException otherNumberOfFiles() {
@@ -198,7 +198,8 @@ public final class ShardArchiveReader {
                 "the archive lists " + listedFiles + " files instead of " + expected.entries());
     }
 
-    private void extract(TarEntry entry, ListedFiles files, Checksums found) throws IOException, InterruptedException {
+    private void extract(TarEntry entry, ExpectedFiles files, Checksums found)
+            throws IOException, InterruptedException {
         if (entry.directory()) {
             checkDirectory(entry, files);
             return;
@@ -216,7 +217,7 @@ public final class ShardArchiveReader {
         found.set(position.getAsInt(), copy(file));
     }
 
-    private static void compare(Checksums found, Checksums listed, ListedFiles files) throws CorruptArchiveException {
+    private static void compare(Checksums found, Checksums listed, ExpectedFiles files) throws CorruptArchiveException {
         OptionalInt damaged = found.firstDifference(listed);
         if (damaged.isPresent()) {
             EntryName name = files.get(damaged.orElseThrow()).name();
@@ -225,7 +226,7 @@ public final class ShardArchiveReader {
     }
 
     /** Accepts a directory that contains a listed file. It is created with the file. */
-    private void checkDirectory(TarEntry entry, ListedFiles files) throws CorruptArchiveException {
+    private void checkDirectory(TarEntry entry, ExpectedFiles files) throws CorruptArchiveException {
         EntryName name = parseName(
                 entry.name().endsWith("/")
                         ? entry.name().substring(0, entry.name().length() - 1)

@@ -109,7 +109,7 @@ public final class ShardArchiveWriter {
             sorted = new ArrayList<>(files);
             sorted.sort((one, other) -> EntryName.compare(one.path(), other.path()));
         }
-        EntryNames names = new EntryNames();
+        EntryNameCheck names = new EntryNameCheck();
         try {
             for (ShardFile file : sorted) {
                 names.add(new EntryName(file.path()));

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
@@ -31,7 +31,7 @@ public record BackupContents(
         boolean isPartial,
         Recipients recipients,
         long fileBytes,
-        Optional<Increment> increment) {
+        Optional<IncrementalSummary> increment) {
 
     /** Orders the backups of one writer without trusting a clock. */
     public static final Comparator<BackupContents> NEWEST_FIRST = Comparator.comparingLong(BackupContents::sequence)
@@ -49,7 +49,7 @@ public record BackupContents(
                 backup.status() == ManifestStatus.PARTIAL,
                 backup.recipients(),
                 backup.fileBytes(),
-                Increment.of(backup));
+                IncrementalSummary.of(backup));
     }
 
     /** Returns a copy for a reader that shares the names among backups, or ignores some tables. */
@@ -70,17 +70,17 @@ public record BackupContents(
         return origin.map(BackupOrigin::sequence).orElse(0L);
     }
 
-    public Optional<Stamp> stamp() {
+    public Optional<LineageStamp> stamp() {
         return origin.flatMap(BackupOrigin::stamp);
     }
 
     public Optional<SeriesId> series() {
-        return increment.map(Increment::series);
+        return increment.map(IncrementalSummary::series);
     }
 
     /** Returns how many bytes a restore downloads. */
     public long sizeBytes() {
-        return increment.map(Increment::sizeBytes).orElse(fileBytes);
+        return increment.map(IncrementalSummary::sizeBytes).orElse(fileBytes);
     }
 
     /** Tells whether all tables of the node are known to have been requested. Some may have failed. */
@@ -88,11 +88,11 @@ public record BackupContents(
         // A rule alone is no proof, since a request can name one.
         boolean isScheduled =
                 origin.flatMap(BackupOrigin::rule).isPresent() && id.value().startsWith(BackupId.SCHEDULED_PREFIX);
-        return stamp().map(Stamp::ofAllTables).orElse(isScheduled);
+        return stamp().map(LineageStamp::ofAllTables).orElse(isScheduled);
     }
 
     /** Tells whether an entry in the index of a writer was written for this backup, and not for another with its id. */
-    public boolean isIndexedAs(WriterName writer, IndexEntry entry) {
+    public boolean isIndexedAs(WriterName writer, WriterIndexEntry entry) {
         return origin.filter(known -> known.writer().equals(writer) && known.sequence() == entry.sequence())
                 .isPresent();
     }

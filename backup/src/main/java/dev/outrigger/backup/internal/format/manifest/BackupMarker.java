@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param node the id of the node
  * @param jobId the job that runs it; empty if there is none yet
  * @param since when the marker was written first
- * @param deletedBy the {@linkplain Deletion#by reason} of a deletion, for the process that completes it
+ * @param deletedBy the {@linkplain TombstoneDetails#by reason} of a deletion, for the process that completes it
  */
 public record BackupMarker(
         MarkerName name, String node, Optional<String> jobId, Instant since, Optional<String> deletedBy) {

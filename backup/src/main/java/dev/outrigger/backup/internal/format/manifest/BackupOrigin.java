@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param rule that may delete the backup; empty if only an operator may
  * @param stamp empty for backups of releases before 0.6.0
  */
-public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule, Optional<Stamp> stamp) {
+public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule, Optional<LineageStamp> stamp) {
 
     /** The largest sequence number. Its 12 digits fit into the name of a file. */
     public static final long MAX_SEQUENCE = 999_999_999_999L;
@@ -48,6 +48,6 @@ public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> 
                         new WriterName(writer),
                         json.longValue("sequence"),
                         json.optionalString("rule").map(RuleName::new),
-                        Stamp.read(json)));
+                        LineageStamp.read(json)));
     }
 }

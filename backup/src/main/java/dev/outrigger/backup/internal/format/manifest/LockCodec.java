@@ -80,7 +80,7 @@ public final class LockCodec {
             lock.recipients().write(json);
             lock.series().ifPresent(series -> series.write(json));
             json.objects(isSecondFormat ? TABLES_V2 : TABLES, lock.tables(), LockCodec::write)
-                    .objects("written", lock.completed(), (fields, table) -> TableEntry.write(fields, "", table));
+                    .objects("written", lock.completed(), (fields, table) -> TableEntryCodec.write(fields, "", table));
         });
     }
 
@@ -94,7 +94,7 @@ public final class LockCodec {
             JsonObject json = JsonReader.object(document, MAX_BYTES);
             signer.verify(document, json.has("signature"), "the lock " + names.lock());
             List<LockedTable> tables = new ArrayList<>();
-            for (JsonObject table : TableEntry.objects(json, json.has(TABLES_V2) ? TABLES_V2 : TABLES)) {
+            for (JsonObject table : TableEntryCodec.objects(json, json.has(TABLES_V2) ? TABLES_V2 : TABLES)) {
                 tables.add(new LockedTable(
                         new TableName(table.string("name")),
                         table.longValues("shards").stream()
@@ -107,8 +107,8 @@ public final class LockCodec {
             Recipients recipients = Recipients.read(json);
             Optional<SeriesId> series = SeriesId.read(json);
             List<ManifestTable> completed = new ArrayList<>();
-            for (JsonObject table : TableEntry.objects(json, "written")) {
-                completed.add(TableEntry.read(table, names.id(), recipients, series));
+            for (JsonObject table : TableEntryCodec.objects(json, "written")) {
+                completed.add(TableEntryCodec.read(table, names.id(), recipients, series));
             }
             return new LockRecord(
                     json.string("token"),

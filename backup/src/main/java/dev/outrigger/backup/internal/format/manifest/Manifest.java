@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.RunId;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -40,7 +40,7 @@ public record Manifest(
         String location,
         List<ManifestTable> tables,
         Optional<Instant> lockedUntil,
-        Optional<Deletion> deletion) {
+        Optional<TombstoneDetails> deletion) {
 
     /** @throws ArithmeticException if the sum of the lengths of the files, or of their contents, overflows */
     public Manifest {
@@ -71,7 +71,7 @@ public record Manifest(
     }
 
     /** Returns a copy that records another deletion, or none. */
-    public Manifest withDeletion(Optional<Deletion> other) {
+    public Manifest withDeletion(Optional<TombstoneDetails> other) {
         return new Manifest(
                 id, timestamp, origin, product, token, status, capabilities, location, tables, lockedUntil, other);
     }
@@ -107,7 +107,7 @@ public record Manifest(
     }
 
     /** Returns the runs of which the backup has a piece. */
-    public Stream<RunId> runs() {
+    public Stream<PieceGroupId> runs() {
         return pieces(tables).flatMap(pieces -> pieces.runs().stream());
     }
 

@@ -82,7 +82,7 @@ public class ManifestCodec {
                 .objects(
                         "tables",
                         manifest.tables(),
-                        (fields, table) -> TableEntry.write(fields, manifest.location(), table));
+                        (fields, table) -> TableEntryCodec.write(fields, manifest.location(), table));
     }
 
     /**
@@ -123,8 +123,8 @@ public class ManifestCodec {
         String location = "";
         Recipients recipients = Recipients.read(json);
         Optional<SeriesId> series = SeriesId.read(json);
-        for (JsonObject table : TableEntry.objects(json, "tables")) {
-            tables.add(TableEntry.read(table, id, recipients, series));
+        for (JsonObject table : TableEntryCodec.objects(json, "tables")) {
+            tables.add(TableEntryCodec.read(table, id, recipients, series));
             location = table.string("backup_location");
         }
         requireDistinct(tables);
@@ -141,7 +141,7 @@ public class ManifestCodec {
                 location,
                 tables,
                 json.optionalString("locked_until").map(Instant::parse),
-                Deletion.read(json));
+                TombstoneDetails.read(json));
     }
 
     private static void requireDistinct(List<ManifestTable> tables) {

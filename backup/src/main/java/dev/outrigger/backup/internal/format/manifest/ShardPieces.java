@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.manifest;
 
-import dev.outrigger.backup.internal.format.names.RunId;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
@@ -14,7 +14,7 @@ import java.util.List;
  * @param bytes the total length of the pieces, as often as the list names them
  * @param addedBytes the length of those that were written for this list
  */
-public record ShardPieces(SeriesId series, List<RunId> runs, long bytes, long addedBytes) {
+public record ShardPieces(SeriesId series, List<PieceGroupId> runs, long bytes, long addedBytes) {
 
     /** @throws IllegalArgumentException if there is no run, or the lengths contradict each other */
     public ShardPieces {
@@ -26,7 +26,7 @@ public record ShardPieces(SeriesId series, List<RunId> runs, long bytes, long ad
     }
 
     void write(JsonWriter json) {
-        json.strings("runs", runs.stream().map(RunId::value).toList())
+        json.strings("runs", runs.stream().map(PieceGroupId::value).toList())
                 .field("piece_bytes", bytes)
                 .field("added_bytes", addedBytes);
     }
@@ -35,7 +35,7 @@ public record ShardPieces(SeriesId series, List<RunId> runs, long bytes, long ad
         return new ShardPieces(
                 series,
                 json.optionalStrings("runs").orElse(List.of()).stream()
-                        .map(RunId::new)
+                        .map(PieceGroupId::new)
                         .toList(),
                 json.longValue("piece_bytes"),
                 json.longValue("added_bytes"));

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.names;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.format.names.RepositoryFile.RecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.RecordName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Locale;

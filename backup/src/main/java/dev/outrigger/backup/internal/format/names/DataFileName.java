@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param stem table and backup id, separated by a dash
  */
-public record DataFileName(ObjectName file, String stem) implements RepositoryFile {
+public record DataFileName(ObjectName file, String stem) implements RepositoryFileName {
 
     private static final Pattern ARCHIVE = Pattern.compile("shard-[0-9]+-(.+)(\\.tar\\.zst|\\.pieces)");
     private static final Pattern METADATA = Pattern.compile("(.+)-metadata\\.json");

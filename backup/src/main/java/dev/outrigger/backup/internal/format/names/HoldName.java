@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.names;
 
-import dev.outrigger.backup.internal.format.names.RepositoryFile.RecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.RecordName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Locale;
 import java.util.Optional;

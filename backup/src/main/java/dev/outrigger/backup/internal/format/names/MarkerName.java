@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.names;
 
-import dev.outrigger.backup.internal.format.names.RepositoryFile.BackupRecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.BackupRecordName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param writer the backup that has written the piece; it may be deleted while others use the piece
  * @param number within the run, from 0
  */
-public record PieceName(SeriesId series, BackupId writer, RunId run, long number, boolean encrypted) {
+public record PieceName(SeriesId series, BackupId writer, PieceGroupId run, long number, boolean encrypted) {
 
     /** The writer is between two parts of a known form. A prefix would not tell {@code b1} from {@code b1~2}. */
     private static final Pattern PATTERN = Pattern.compile(
@@ -40,7 +40,7 @@ public record PieceName(SeriesId series, BackupId writer, RunId run, long number
                 .map(writer -> new PieceName(
                         new SeriesId(parts.group(1)),
                         writer,
-                        new RunId(parts.group(3)),
+                        new PieceGroupId(parts.group(3)),
                         Long.parseLong(parts.group(4)),
                         parts.group(5) != null));
     }

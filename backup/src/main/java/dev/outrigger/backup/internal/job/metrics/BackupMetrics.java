@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.job.metrics;
 
-import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
-import dev.outrigger.backup.internal.repository.CompletedRehearsal;
-import dev.outrigger.backup.internal.repository.FileState;
+import dev.outrigger.backup.internal.repository.CompletedTestRestore;
+import dev.outrigger.backup.internal.repository.DamagedFileState;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Group;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Total;
@@ -44,11 +44,11 @@ public final class BackupMetrics {
     private final LongAdder skippedBytes = new LongAdder();
     private final LongAdder abortedUploads = new LongAdder();
 
-    private final LongAdder failedRehearsals = new LongAdder();
+    private final LongAdder failedTestRestores = new LongAdder();
     private final Map<Location, LocationSummary> locations = new ConcurrentHashMap<>();
 
     /** The last incremental backup at each location. Only the location of a policy has such backups, so the map stays small. */
-    private final Map<String, Increment> lastIncrements = new ConcurrentSkipListMap<>();
+    private final Map<String, IncrementalSummary> lastIncrements = new ConcurrentSkipListMap<>();
 
     /** The time until which the last completed backup in a bucket is locked. */
     private volatile Optional<Instant> lockedUntil = Optional.empty();
@@ -75,8 +75,8 @@ public final class BackupMetrics {
         skippedBytes.add(bytes);
     }
 
-    public void recordFailedRehearsal() {
-        failedRehearsals.increment();
+    public void recordFailedTestRestore() {
+        failedTestRestores.increment();
     }
 
     /** Reads the recorded jobs of earlier processes, so that the time of the last backup is known after a restart. */
@@ -176,16 +176,16 @@ public final class BackupMetrics {
                 MetricType.GAUGE,
                 prefix + "_backup_shards",
                 "Backup files that were missing or corrupt when they were last read.",
-                () -> List.of(FileState.values()),
+                () -> List.of(DamagedFileState.values()),
                 state -> Labels.of("state", state.label()),
                 state -> damaged()
-                        .mapToLong(files -> state == FileState.MISSING ? files.missing() : files.corrupt())
+                        .mapToLong(files -> state == DamagedFileState.MISSING ? files.missing() : files.corrupt())
                         .sum()));
         families.add(MetricFamily.gauge(
                 prefix + "_backup_locked_until_timestamp_seconds",
                 "Time until which Object Lock protects the last completed backup in a bucket; 0 if it does not, or this node knows none.",
                 () -> lockedUntil.map(Instant::getEpochSecond).orElse(0L)));
-        families.addAll(rehearsalFamilies(prefix + "_backup"));
+        families.addAll(testRestoreFamilies(prefix + "_backup"));
         families.add(MetricFamily.counter(
                 prefix + "_backup_aborted_uploads_total",
                 "Incomplete uploads that were removed.",
@@ -242,15 +242,15 @@ public final class BackupMetrics {
         families.add(ofLastIncrements(
                 prefix + "_backup_last_incremental_added_bytes",
                 "Bytes that the last completed incremental backup at a location has written.",
-                Increment::addedBytes));
+                IncrementalSummary::addedBytes));
         families.add(ofLastIncrements(
                 prefix + "_backup_last_incremental_size_bytes",
                 "Bytes that a restore of the last completed incremental backup at a location downloads.",
-                Increment::sizeBytes));
+                IncrementalSummary::sizeBytes));
         return families;
     }
 
-    private MetricFamily ofLastIncrements(String name, String help, ToLongFunction<Increment> bytes) {
+    private MetricFamily ofLastIncrements(String name, String help, ToLongFunction<IncrementalSummary> bytes) {
         return MetricFamily.ofEach(
                 MetricType.GAUGE,
                 name,
@@ -260,28 +260,29 @@ public final class BackupMetrics {
                 last -> bytes.applyAsLong(last.getValue()));
     }
 
-    private List<MetricFamily> rehearsalFamilies(String prefix) {
+    private List<MetricFamily> testRestoreFamilies(String prefix) {
         return List.of(
                 MetricFamily.gauge(
                         prefix + "_proven_timestamp_seconds",
                         "Time of the last successful test restore; 0 if there was none.",
-                        () -> ofLastRehearsal(last -> last.provenAt().toEpochMilli())),
+                        () -> ofLastTestRestore(last -> last.provenAt().toEpochMilli())),
                 MetricFamily.gauge(
                         prefix + "_proven_duration_seconds",
                         "Duration of the last successful test restore: the recovery time.",
-                        () -> ofLastRehearsal(last -> last.duration().toMillis())),
+                        () -> ofLastTestRestore(last -> last.duration().toMillis())),
                 MetricFamily.gauge(
                         prefix + "_proven_data_timestamp_seconds",
                         "Start time of the backup in the last successful test restore: the recovery point.",
-                        () -> ofLastRehearsal(last -> last.dataTime().toEpochMilli())),
-                MetricFamily.counter(prefix + "_prove_failures_total", "Failed test restores.", failedRehearsals::sum));
+                        () -> ofLastTestRestore(last -> last.dataTime().toEpochMilli())),
+                MetricFamily.counter(
+                        prefix + "_prove_failures_total", "Failed test restores.", failedTestRestores::sum));
     }
 
-    /** Returns a time or a duration of the last rehearsal, in seconds; 0 if there was none. */
-    private double ofLastRehearsal(ToLongFunction<CompletedRehearsal> millis) {
+    /** Returns a time or a duration of the last test restore, in seconds; 0 if there was none. */
+    private double ofLastTestRestore(ToLongFunction<CompletedTestRestore> millis) {
         return summaries()
-                .flatMap(summary -> summary.rehearsal().stream())
-                .max(Comparator.comparing(CompletedRehearsal::provenAt))
+                .flatMap(summary -> summary.testRestore().stream())
+                .max(Comparator.comparing(CompletedTestRestore::provenAt))
                 .map(last -> millis.applyAsLong(last) / MILLIS)
                 .orElse(0.0);
     }

@@ -3,12 +3,12 @@ package dev.outrigger.backup.internal.job.metrics;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.repository.CompletedRehearsal;
+import dev.outrigger.backup.internal.repository.CompletedTestRestore;
 import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Group;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Total;
-import dev.outrigger.backup.internal.repository.retention.KnownSummaries;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class LocationSummary {
     /** Only damaged backups. */
     private final Map<BackupId, FileCounts> damaged = new HashMap<>(); // guarded by this
 
-    /** The backups of this node's writer as of the last job, all others as of the last garbage collection. */
+    /** The backups of this node's writer as of the last job, all others as of the last cleanup. */
     private Map<Group, Total> totals = Map.of(); // guarded by this
 
     /** As of the last sweep or count of each series that has pieces. */
@@ -34,11 +34,11 @@ public final class LocationSummary {
 
     private boolean knowsAllSeries; // guarded by this
     private Optional<ReadRate> readRate = Optional.empty(); // guarded by this
-    private volatile Optional<CompletedRehearsal> rehearsal = Optional.empty();
+    private volatile Optional<CompletedTestRestore> testRestore = Optional.empty();
     private volatile Duration longestRestore = Duration.ZERO;
     private volatile long orphans;
     private final AtomicLong changes = new AtomicLong();
-    private final KnownSummaries ownBackups = new KnownSummaries();
+    private final BackupSummaryCache ownBackups = new BackupSummaryCache();
 
     record FileCounts(long missing, long corrupt) {
 
@@ -54,7 +54,7 @@ public final class LocationSummary {
     /** @param isRestore whether the data was also written, as in a restore */
     private record ReadRate(long bytes, Duration duration, boolean isRestore) {}
 
-    public KnownSummaries ownBackups() {
+    public BackupSummaryCache ownBackups() {
         return ownBackups;
     }
 
@@ -83,7 +83,7 @@ public final class LocationSummary {
         damaged.remove(id);
     }
 
-    /** Records what a garbage collection has found. */
+    /** Records what a cleanup has found. */
     public synchronized void recordCollection(BackupTotals all, long orphanFiles) {
         totals = all.get();
         orphans = orphanFiles;
@@ -123,8 +123,8 @@ public final class LocationSummary {
         longestRestore = age;
     }
 
-    public void recordRehearsal(CompletedRehearsal last) {
-        rehearsal = Optional.of(last);
+    public void recordTestRestore(CompletedTestRestore last) {
+        testRestore = Optional.of(last);
     }
 
     /**
@@ -153,13 +153,13 @@ public final class LocationSummary {
         return totals;
     }
 
-    /** Returns empty until a garbage collection has counted all series. */
+    /** Returns empty until a cleanup has counted all series. */
     synchronized Optional<Long> pieceBytes() {
         return knowsAllSeries ? Optional.of(pieceBytes.values().stream().reduce(0L, Long::sum)) : Optional.empty();
     }
 
-    Optional<CompletedRehearsal> rehearsal() {
-        return rehearsal;
+    Optional<CompletedTestRestore> testRestore() {
+        return testRestore;
     }
 
     Duration longestRestore() {

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskCanceledException;
@@ -29,7 +29,7 @@ final class TaskAttempt implements TaskContext {
     private final TaskIndex index;
     private final Task task;
     private final boolean mayWait;
-    private final StoreWatch watch;
+    private final StoreWaitTracker watch;
     private final Runnable wake;
     private final Object waitLock = new Object();
 
@@ -77,7 +77,7 @@ final class TaskAttempt implements TaskContext {
         this.publishedProgress = task.progress();
         this.saved = task.saved();
         this.recordedAt = task.updatedAt();
-        this.watch = new StoreWatch(index.dueTimes()::nanoTime, type.slot(), this::recordWait);
+        this.watch = new StoreWaitTracker(index.dueTimes()::nanoTime, type.slot(), this::recordWait);
     }
 
     @Override
@@ -215,7 +215,7 @@ final class TaskAttempt implements TaskContext {
         }
     }
 
-    StoreWatch watch() {
+    StoreWaitTracker watch() {
         return watch;
     }
 

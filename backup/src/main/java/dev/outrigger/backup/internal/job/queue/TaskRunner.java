@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.health.internal.Pauses;
 import dev.outrigger.log.ExpectedFailure;
@@ -54,8 +54,8 @@ final class TaskRunner {
         try {
             Pauses.Job job = new Pauses.Job(
                     attempt.task().type() + " job", attempt.task().id().value());
-            TaskResult result =
-                    requireNonNull(new JobPauses(pauses, job).runJob(() -> runWatched(handler, attempt)), "result");
+            TaskResult result = requireNonNull(
+                    new HostPauseRecorder(pauses, job).runJob(() -> runWatched(handler, attempt)), "result");
             return (task, now) -> TaskTransitions.completed(task, result, now);
         } catch (TaskFailure e) {
             return outcomeOfFailure(attempt, e);

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.text.Excerpt;
 import java.util.OptionalLong;
@@ -30,7 +30,7 @@ public enum WaitPhase {
         return phase.startsWith(JOB.words) ? JOB : NONE;
     }
 
-    static WaitPhase of(StoreWatch watch) {
+    static WaitPhase of(StoreWaitTracker watch) {
         if (watch.isStalled()) {
             return STORE;
         }

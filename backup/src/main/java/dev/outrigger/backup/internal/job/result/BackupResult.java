@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.result;
 
-import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.BackupWarning;
@@ -33,7 +33,7 @@ public record BackupResult(
         TaskId job,
         TableResults tables,
         Optional<String> error,
-        Optional<Increment> increment,
+        Optional<IncrementalSummary> increment,
         Map<BackupStatistic, Long> statistics,
         Optional<Instant> lockedUntil,
         List<BackupWarning> warnings) {
@@ -77,7 +77,7 @@ public record BackupResult(
                         new TaskId(json.string("job_id")),
                         TableResults.read(json),
                         json.optionalString("error"),
-                        Increment.read(json),
+                        IncrementalSummary.read(json),
                         BackupStatistic.read(json),
                         json.optionalString("locked_until").map(Instant::parse),
                         json.optionalStrings("warnings").orElse(List.of()).stream()

@@ -5,8 +5,8 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.MaintenanceRequest;
-import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.StoredBackupRequest;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
@@ -38,7 +38,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Starts scheduled backups, scrubs and rehearsals. A {@link RunPlanner} records the next runs. Safe for use by many threads. The members of a
+ * Starts scheduled backups, verifications and test restores. A {@link RunPlanner} records the next runs. Safe for use by many threads. The members of a
  * cluster share one schedule, by {@link #claim}.
  *
  * <p>The id of a scheduled backup is its time and four random bytes. So ids differ between nodes that share a location, and within one
@@ -99,8 +99,8 @@ public class BackupScheduler implements TaskHandler {
     private static boolean hasBegun(Task task) {
         return switch (task.type()) {
             case BackupTask.TYPE -> hasMade(BackupRequest.decode(task.payload()).id());
-            case VerifyTask.TYPE_OF_ALL, RehearsalTask.TYPE ->
-                MaintenanceRequest.decode(task.payload()).backup().isEmpty();
+            case VerifyTask.TYPE_OF_ALL, TestRestoreTask.TYPE ->
+                StoredBackupRequest.decode(task.payload()).backup().isEmpty();
             default -> false;
         };
     }
@@ -158,8 +158,8 @@ public class BackupScheduler implements TaskHandler {
         if (isDecided || mayRun(context, run, timing.get())) {
             switch (job.kind()) {
                 case BACKUP, REPAIR -> submitBackup(context, job.location());
-                case SCRUB -> submitOnce(VerifyTask.TYPE_OF_ALL, job.location());
-                case PROVE -> submitOnce(RehearsalTask.TYPE, job.location());
+                case VERIFY_ALL -> submitOnce(VerifyTask.TYPE_OF_ALL, job.location());
+                case TEST_RESTORE -> submitOnce(TestRestoreTask.TYPE, job.location());
             }
         }
         return TaskResult.none();
@@ -294,18 +294,18 @@ public class BackupScheduler implements TaskHandler {
     }
 
     /**
-     * Tells whether a backup, cleanup, verification or rehearsal does all the work that recurs at a location. The rehearsal of a backup that an
-     * operator has chosen counts only if it shows that rehearsals work again.
+     * Tells whether a backup, cleanup, verification or test restore does all the work that recurs at a location. The test restore of a backup that an
+     * operator has chosen counts only if it shows that test restores work again.
      */
     public static boolean doesScheduledWork(Task job, Location location) {
         if (job.type().equals(BackupTask.TYPE)) {
             return isFullBackup(job, location);
         }
-        MaintenanceRequest request = MaintenanceRequest.decode(job.payload());
+        StoredBackupRequest request = StoredBackupRequest.decode(job.payload());
         return request.location().equals(location)
                 && !request.dryRun()
                 && ((request.backup().isEmpty() && request.selection().isEmpty())
-                        || (job.type().equals(RehearsalTask.TYPE) && job.state() == TaskState.COMPLETED));
+                        || (job.type().equals(TestRestoreTask.TYPE) && job.state() == TaskState.COMPLETED));
     }
 
     private static boolean isFullBackup(Task backup, Location location) {
@@ -314,7 +314,7 @@ public class BackupScheduler implements TaskHandler {
     }
 
     private void submitOnce(String type, Location location) {
-        String request = new MaintenanceRequest.All(location, false).encode();
+        String request = new StoredBackupRequest.All(location, false).encode();
         if (!isActive(type, task -> task.payload().equals(request))) {
             queue.enqueue(TaskRequest.of(type, request));
         }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Stores the {@linkplain OwedRun owed runs} in the state directory, since the history of jobs is bounded. Safe for use by many threads. */
+/** Stores the {@linkplain OutstandingRun outstanding runs} in the state directory, since the history of jobs is bounded. Safe for use by many threads. */
 final class DeadlineFile {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -20,7 +20,7 @@ final class DeadlineFile {
 
     private final Path directory;
     private final Path file;
-    private Map<String, OwedRun> stored = Map.of(); // guarded by this
+    private Map<String, OutstandingRun> stored = Map.of(); // guarded by this
 
     DeadlineFile(Path directory) {
         this.directory = directory;
@@ -28,9 +28,9 @@ final class DeadlineFile {
     }
 
     /** Without a usable file, the deadlines count from the next planned times. */
-    synchronized Map<String, OwedRun> read() {
+    synchronized Map<String, OutstandingRun> read() {
         try {
-            stored = OwedRun.decode(Files.readAllBytes(file)).orElse(Map.of());
+            stored = OutstandingRun.decode(Files.readAllBytes(file)).orElse(Map.of());
         } catch (NoSuchFileException e) {
             // The node is new, or has had no schedule.
         } catch (IOException e) {
@@ -41,13 +41,13 @@ final class DeadlineFile {
     }
 
     /** @param current called under the lock, so that no older state replaces a newer one */
-    synchronized void write(Supplier<Map<String, OwedRun>> current) {
-        Map<String, OwedRun> runs = current.get();
+    synchronized void write(Supplier<Map<String, OutstandingRun>> current) {
+        Map<String, OutstandingRun> runs = current.get();
         if (runs.equals(stored)) {
             return;
         }
         try {
-            DurableFile.write(file, OwedRun.encode(runs));
+            DurableFile.write(file, OutstandingRun.encode(runs));
             DurableFile.forceDirectory(directory);
             stored = runs;
         } catch (IOException e) { // The check of the state directory reports a full disk, and calls again.

@@ -30,7 +30,7 @@ public final class JobDeadlines {
     private final Supplier<Collection<Task>> jobs;
     private final DeadlineFile file;
 
-    private final Map<String, OwedRun> owed = new HashMap<>(); // guarded by this
+    private final Map<String, OutstandingRun> outstanding = new HashMap<>(); // guarded by this
 
     /** The completed jobs that have been counted, so that no check parses their results again. */
     private Set<Task> counted = Set.of(); // guarded by this
@@ -53,7 +53,7 @@ public final class JobDeadlines {
 
     private JobDeadlines(
             DeadlineFile file,
-            Map<String, OwedRun> stored,
+            Map<String, OutstandingRun> stored,
             BackupPolicies policies,
             InstantSource clock,
             Supplier<Collection<Task>> jobs) {
@@ -62,8 +62,9 @@ public final class JobDeadlines {
         this.clock = clock;
         this.jobs = jobs;
         this.file = file;
-        owed.putAll(stored);
-        owed.keySet()
+        outstanding.putAll(stored);
+        outstanding
+                .keySet()
                 .retainAll(timings.keySet().stream().map(ScheduledJob::encode).toList());
     }
 
@@ -73,8 +74,8 @@ public final class JobDeadlines {
     }
 
     /** Returns empty if the job is in time, paused, or has no schedule. */
-    public Optional<Overdue> overdue(ScheduledJob job) {
-        OwedRun run = update().get(job.encode());
+    public Optional<OverdueJob> overdue(ScheduledJob job) {
+        OutstandingRun run = update().get(job.encode());
         JobTimetable timing = timings.get(job);
         if (run == null
                 || timing == null
@@ -93,7 +94,7 @@ public final class JobDeadlines {
         return awaitsMembers()
                 ? now
                 : cluster.map(any -> update().get(job.encode()))
-                        .map(OwedRun::succeeded)
+                        .map(OutstandingRun::succeeded)
                         .filter(time -> !time.isAfter(now))
                         .orElse(Instant.EPOCH);
     }
@@ -110,12 +111,12 @@ public final class JobDeadlines {
     }
 
     /** Adds what another member knows. */
-    synchronized void learn(ScheduledJob job, OwedRun run) {
-        owed.merge(job.encode(), run, OwedRun::merge);
+    synchronized void learn(ScheduledJob job, OutstandingRun run) {
+        outstanding.merge(job.encode(), run, OutstandingRun::merge);
     }
 
     /** Returns the run that each job owes now, by the text of the job. */
-    synchronized Map<String, OwedRun> update() {
+    synchronized Map<String, OutstandingRun> update() {
         if (timings.isEmpty()) {
             return Map.of();
         }
@@ -132,24 +133,24 @@ public final class JobDeadlines {
                 .filter(task ->
                         task.state() == TaskState.COMPLETED && !task.updatedAt().isAfter(now))
                 .collect(Collectors.toSet());
-        return Map.copyOf(owed);
+        return Map.copyOf(outstanding);
     }
 
     private void update(ScheduledRuns runs, Instant success, Instant now) {
         String schedule = runs.timing().signature();
-        OwedRun run = owed.get(runs.job().encode());
+        OutstandingRun run = outstanding.get(runs.job().encode());
         if (run == null && activeSince.isEmpty()) {
             return; // Nothing is planned before the pause ends.
         }
         if (run == null || run.isFarAhead(runs.timing(), now)) {
-            run = new OwedRun(schedule, runs.lastSuccess(now), runs.plannedAfter(now), Instant.EPOCH);
+            run = new OutstandingRun(schedule, runs.lastSuccess(now), runs.plannedAfter(now), Instant.EPOCH);
         } else if (success.isAfter(run.succeeded())) {
-            run = new OwedRun(schedule, success, runs.plannedAfter(success), Instant.EPOCH);
+            run = new OutstandingRun(schedule, success, runs.plannedAfter(success), Instant.EPOCH);
         } else if (!run.schedule().equals(schedule)) {
             // A new schedule does not excuse a run that the old one has missed.
             Instant planned = run.planned().isAfter(now) ? runs.plannedAfter(now) : run.planned();
-            run = new OwedRun(schedule, run.succeeded(), planned, run.resumed());
+            run = new OutstandingRun(schedule, run.succeeded(), planned, run.resumed());
         }
-        owed.put(runs.job().encode(), activeSince.map(run::resumedAt).orElse(run));
+        outstanding.put(runs.job().encode(), activeSince.map(run::resumedAt).orElse(run));
     }
 }

@@ -22,8 +22,10 @@ final class PolicyText {
                         .map(schedule -> schedule.describe() + delay)
                         .orElse("only on request"));
         policy.seriesLength().ifPresent(length -> parts.add("makes incremental series of " + length));
-        ScheduledJob.Kind.SCRUB.scheduleIn(policy).ifPresent(schedule -> parts.add("verifies " + schedule.describe()));
-        ScheduledJob.Kind.PROVE
+        ScheduledJob.Kind.VERIFY_ALL
+                .scheduleIn(policy)
+                .ifPresent(schedule -> parts.add("verifies " + schedule.describe()));
+        ScheduledJob.Kind.TEST_RESTORE
                 .scheduleIn(policy)
                 .ifPresent(schedule -> parts.add("runs a test restore " + schedule.describe()));
         policy.times()

@@ -33,13 +33,13 @@ public final class ScheduleReport {
     }
 
     /** Returns what each policy means now. */
-    public List<PolicyMeaning> meanings() {
+    public List<PolicyEffectsText> meanings() {
         return policies.policies().stream().map(this::meaning).toList();
     }
 
-    private PolicyMeaning meaning(BackupPolicy policy) {
+    private PolicyEffectsText meaning(BackupPolicy policy) {
         Location location = Location.parse(policy.location());
-        return PolicyMeaning.of(
+        return PolicyEffectsText.of(
                         policy,
                         policies.retention(location),
                         policies.paused(),
@@ -99,7 +99,7 @@ public final class ScheduleReport {
 
     /** Logs each policy, and what it means. */
     void log() {
-        for (PolicyMeaning meaning : meanings()) {
+        for (PolicyEffectsText meaning : meanings()) {
             String location = meaning.location();
             String times = meaning.nextTimes().isEmpty()
                     ? ""

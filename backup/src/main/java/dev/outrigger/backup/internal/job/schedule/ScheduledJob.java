@@ -18,9 +18,9 @@ public record ScheduledJob(Kind kind, Location location) {
         /** Makes an additional backup of all tables at once, because a backup is damaged. */
         REPAIR("repair"),
         /** Verifies all backups. */
-        SCRUB("scrub"),
-        /** Rehearses the restore of the last backup. */
-        PROVE("prove");
+        VERIFY_ALL("scrub"),
+        /** Tests the restore of the last backup. */
+        TEST_RESTORE("prove");
 
         private final String label;
 
@@ -42,8 +42,8 @@ public record ScheduledJob(Kind kind, Location location) {
             PlannedTimes times = policy.times();
             return switch (this) {
                 case BACKUP, REPAIR -> Schedule.of(policy.backupInterval(), times.backups(), times.zone());
-                case SCRUB -> Schedule.of(policy.verifyEvery(), times.verifications(), times.zone());
-                case PROVE -> Schedule.of(policy.proveEvery(), times.rehearsals(), times.zone());
+                case VERIFY_ALL -> Schedule.of(policy.verifyEvery(), times.verifications(), times.zone());
+                case TEST_RESTORE -> Schedule.of(policy.proveEvery(), times.rehearsals(), times.zone());
             };
         }
 
@@ -51,8 +51,8 @@ public record ScheduledJob(Kind kind, Location location) {
         public String noun() {
             return switch (this) {
                 case BACKUP, REPAIR -> "backup";
-                case SCRUB -> "verification";
-                case PROVE -> "test restore";
+                case VERIFY_ALL -> "verification";
+                case TEST_RESTORE -> "test restore";
             };
         }
 

@@ -44,17 +44,18 @@ record ScheduledRuns(ScheduledJob job, JobTimetable timing, Collection<Task> new
     }
 
     /** @param ofCluster a sentence about the other members, or an empty text */
-    Overdue describe(OwedRun owed, String ofCluster) {
+    OverdueJob describe(OutstandingRun outstanding, String ofCluster) {
         Optional<Task> last = newestFirst.stream()
                 .filter(task -> isRun(task)
                         || BackupScheduler.hasLeftOut(task, job.kind().label(), job.location()))
-                .filter(task -> endOf(task).isAfter(owed.succeeded()))
+                .filter(task -> endOf(task).isAfter(outstanding.succeeded()))
                 .max(Comparator.comparing(ScheduledRuns::endOf)
                         .thenComparing(task -> task.state() == TaskState.RUNNING));
-        return new Overdue(
+        return new OverdueJob(
                 Sentences.join(
                         "The scheduled " + job.kind().noun() + " at " + job.location()
-                                + " is overdue: none has succeeded since it was due at " + timing.local(owed.planned()),
+                                + " is overdue: none has succeeded since it was due at "
+                                + timing.local(outstanding.planned()),
                         last.map(ScheduledRuns::describe).orElse("This node has no record of a job for it"),
                         ofCluster),
                 last.map(ScheduledRuns::remedy)

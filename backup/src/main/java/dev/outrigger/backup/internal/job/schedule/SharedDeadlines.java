@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Exchanges the {@linkplain OwedRun owed runs} with the other members of a cluster, since any of them may get the next run. One thread
+ * Exchanges the {@linkplain OutstandingRun outstanding runs} with the other members of a cluster, since any of them may get the next run. One thread
  * exchanges, and any thread may read.
  */
 final class SharedDeadlines {
@@ -75,32 +75,32 @@ final class SharedDeadlines {
             return;
         }
         Optional<PlanStore.StoredPlan> stored = plans.read(REGISTER);
-        Optional<Map<String, OwedRun>> known =
-                stored.isPresent() ? OwedRun.decode(stored.get().content()) : Optional.of(Map.of());
-        Map<String, OwedRun> merged = new HashMap<>(known.orElse(Map.of()));
-        Map<String, OwedRun> before = own.update();
+        Optional<Map<String, OutstandingRun>> known =
+                stored.isPresent() ? OutstandingRun.decode(stored.get().content()) : Optional.of(Map.of());
+        Map<String, OutstandingRun> merged = new HashMap<>(known.orElse(Map.of()));
+        Map<String, OutstandingRun> before = own.update();
         Instant now = clock.instant();
         for (Map.Entry<ScheduledJob, JobTimetable> each : timings.entrySet()) {
             ScheduledJob job = each.getKey();
-            OwedRun theirs = merged.get(job.encode());
+            OutstandingRun theirs = merged.get(job.encode());
             if (theirs == null || theirs.isFarAhead(each.getValue(), now)) {
                 merged.remove(job.encode());
             } else {
                 own.learn(job, theirs);
             }
-            OwedRun mine = before.get(job.encode());
+            OutstandingRun mine = before.get(job.encode());
             if (mine != null && (readAt.isEmpty() || !mine.planned().isAfter(now))) {
                 readClaim(job, each.getValue(), known.isPresent());
             }
         }
         readAt = Optional.of(now);
-        own.update().forEach((job, run) -> merged.merge(job, run, OwedRun::merge));
+        own.update().forEach((job, run) -> merged.merge(job, run, OutstandingRun::merge));
         // To write over a later version would erase what upgraded members know.
         if (known.isPresent() && !merged.equals(known.get())) {
             plans.write(
                     REGISTER,
                     stored.map(PlanStore.StoredPlan::version).orElse(PlanStore.ABSENT),
-                    OwedRun.encode(merged));
+                    OutstandingRun.encode(merged));
         }
     }
 
@@ -113,7 +113,7 @@ final class SharedDeadlines {
         ofAnother.ifPresentOrElse(claim -> takenBy.put(job, claim.member()), () -> takenBy.remove(job));
         ofAnother
                 .filter(claim -> !claim.leftOut() && !(claim.sharesSuccess() && isRegisterReadable))
-                .map(claim -> new OwedRun(
+                .map(claim -> new OutstandingRun(
                         timing.signature(), claim.planned(), timing.schedule().next(claim.planned()), Instant.EPOCH))
                 .filter(run -> !run.isFarAhead(timing, clock.instant()))
                 .ifPresent(run -> own.learn(job, run));

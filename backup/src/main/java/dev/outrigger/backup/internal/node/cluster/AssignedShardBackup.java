@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
-import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupStatistic;
@@ -12,7 +12,7 @@ import dev.outrigger.backup.internal.operation.create.ShardWorkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpace;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.repository.series.BaseCache;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -64,7 +64,7 @@ public final class AssignedShardBackup {
             BackupRepository repository,
             JobControl control,
             ReusableShards earlier,
-            LastLock lock) {
+            LastReadLock lock) {
         this.earlier = earlier;
         this.context = context;
         this.request = request;
@@ -76,7 +76,7 @@ public final class AssignedShardBackup {
 
     /** Writes the shards of a backup that has the disk to itself. */
     public ShardBackupResult run() throws Exception {
-        return run(SnapshotSpace.unlimited());
+        return run(SnapshotSpaceLimit.unlimited());
     }
 
     /**
@@ -88,13 +88,13 @@ public final class AssignedShardBackup {
      * @throws dev.outrigger.backup.store.StoreException if the store fails, or a file exists already
      * @throws Exception if the host fails
      */
-    public ShardBackupResult run(SnapshotSpace.Share space) throws Exception {
+    public ShardBackupResult run(SnapshotSpaceLimit.Share space) throws Exception {
         fence.requireLocked();
         series = findBases();
         space.awaitRoom();
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-        Optional<TableSnapshot> snapshot =
-                JobPauses.callHost(context.source(), () -> context.source().snapshot(request.table()));
+        Optional<TableSnapshot> snapshot = HostPauseRecorder.callHost(
+                context.source(), () -> context.source().snapshot(request.table()));
         if (snapshot.isEmpty()) {
             return new ShardBackupResult(TableDescription.NONE, List.of(), request.shards());
         }
@@ -113,7 +113,7 @@ public final class AssignedShardBackup {
         }
         BaseCache.Key key = new BaseCache.Key(
                 repository.location(),
-                new SeriesFile.Member(request.series().get(), request.backup()),
+                new SeriesMarkName.Member(request.series().get(), request.backup()),
                 request.attemptId());
         if (!earlier.isEmpty()) {
             bases.forget(key); // Its listing is older than the pieces of those shards.

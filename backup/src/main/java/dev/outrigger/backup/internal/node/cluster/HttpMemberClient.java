@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.node.http.JobJson;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
-import dev.outrigger.backup.internal.operation.replacement.OtherMembers;
+import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementState;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.ShardThreads;
@@ -244,28 +244,28 @@ public final class HttpMemberClient implements MemberClient {
     }
 
     /** Asks all other members for their {@link ReplacementState}. One of an earlier version does not have the route. */
-    OtherMembers.Answers replacements() {
+    NewClusterQuery.Answers replacements() {
         Set<NodeAddress> others;
         try {
             others = new TreeSet<>(callHost(placement::members).keySet());
             others.remove(placement.self());
         } catch (IOException e) {
             LOG.debug("The members are unknown", e);
-            return new OtherMembers.Answers(false, List.of(), true);
+            return new NewClusterQuery.Answers(false, List.of(), true);
         }
         List<ReplacementState> states = new ArrayList<>();
         for (NodeAddress member : others) {
             try {
                 Optional<ReplacementState> state = replacement(member);
                 if (state.isEmpty()) {
-                    return new OtherMembers.Answers(true, List.of(), false);
+                    return new NewClusterQuery.Answers(true, List.of(), false);
                 }
                 states.add(state.get());
             } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
                 LOG.debug("Member {} did not tell whether it is new", member, e);
             }
         }
-        return new OtherMembers.Answers(false, states, states.isEmpty() && !others.isEmpty());
+        return new NewClusterQuery.Answers(false, states, states.isEmpty() && !others.isEmpty());
     }
 
     private Optional<ReplacementState> replacement(NodeAddress member) throws IOException {

@@ -27,12 +27,12 @@ final class LockFence {
 
     private final BackupRepository repository;
     private final ShardBackupRequest request;
-    private final LastLock lock;
+    private final LastReadLock lock;
 
     /** Held while a lock or a manifest is read. Each can have megabytes, and many shards ask at once. */
     private final Semaphore reading;
 
-    LockFence(BackupRepository repository, ShardBackupRequest request, LastLock lock, int parallelShards) {
+    LockFence(BackupRepository repository, ShardBackupRequest request, LastReadLock lock, int parallelShards) {
         this.reading = new Semaphore(parallelShards > 0 ? parallelShards : Integer.MAX_VALUE);
         this.lock = lock;
         this.repository = repository;

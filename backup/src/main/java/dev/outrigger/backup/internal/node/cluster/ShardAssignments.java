@@ -24,7 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Tracks which member writes or rehearses which shard of a table, and how long each other shard has been unassigned. Used by one thread. */
+/** Tracks which member writes or tests which shard of a table, and how long each other shard has been unassigned. Used by one thread. */
 final class ShardAssignments {
 
     private static final Log LOG = Log.of("outrigger.backup");

@@ -39,7 +39,7 @@ final class ShardBackupHandler {
     private final TaskQueue queue;
     private final InstantSource clock;
     private final Duration leaseDuration;
-    private final LastLock lastLock = new LastLock();
+    private final LastReadLock lastLock = new LastReadLock();
 
     /** The time of the last renewal, by the id of the request. */
     private final Map<String, Instant> lastRenewals = new ConcurrentHashMap<>();
@@ -57,7 +57,7 @@ final class ShardBackupHandler {
      *
      * @return the job that writes the shards
      * @throws RejectedRequestException if the location is not allowed, no such backup is being written there, or this member
-     *     lacks the key for a rehearsal
+     *     lacks the key for a test restore
      * @throws IOException if the thread is interrupted; a failure of the store is left to the job
      */
     Task submit(ShardBackupRequest request) throws IOException, RejectedRequestException {
@@ -102,7 +102,7 @@ final class ShardBackupHandler {
 
     private void requireLocked(ShardBackupRequest request, BackupRepository repository)
             throws IOException, RejectedRequestException {
-        if (request.rehearsal()) {
+        if (request.testRestore()) {
             repository.files().requireKey(request.recipients());
             return;
         }
@@ -130,7 +130,7 @@ final class ShardBackupHandler {
         }
     }
 
-    LastLock lastLock() {
+    LastReadLock lastLock() {
         return lastLock;
     }
 

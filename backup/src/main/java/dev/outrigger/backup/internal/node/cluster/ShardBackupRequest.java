@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * @param suffix of the names of the archives, as in the lock
  * @param recipients to which the archives are encrypted, as in the lock
  * @param series whose pieces the shards have, as in the lock; empty for a whole backup
- * @param rehearsal whether to rehearse the restore of these shards instead; there is no lock then, and the token is the id of the rehearsal
+ * @param testRestore whether to test the restore of these shards instead; there is no lock then, and the token is the id of the test restore
  */
 public record ShardBackupRequest(
         String id,
@@ -41,7 +41,7 @@ public record ShardBackupRequest(
         String suffix,
         Recipients recipients,
         Optional<SeriesId> series,
-        boolean rehearsal) {
+        boolean testRestore) {
 
     /** The limit of shards in one request. Their results must fit into the record of a job. */
     public static final int MAX_SHARDS = 128;
@@ -97,7 +97,7 @@ public record ShardBackupRequest(
                 .field("table", table.value())
                 .numbers("shards", shards)
                 .field("suffix", suffix)
-                .field("rehearsal", rehearsal);
+                .field("rehearsal", testRestore);
         recipients.write(json);
         series.ifPresent(known -> known.write(json));
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param table the host's description of the table
  * @param shards the written shards, in ascending order of their ids
  * @param notLed the ids of the shards that the member does not lead; other members have to write them
- * @param opened false if the shards were rehearsed, but the host cannot open them beside the live ones
+ * @param opened false if the shards were tested, but the host cannot open them beside the live ones
  * @param statistics what the member has counted for this request
  * @param explanations why the member has read shards in full, as lines for the log of the coordinator's job
  */
@@ -138,7 +138,7 @@ public record ShardBackupResult(
      * @param entry the shard's entry in the manifest
      * @param description describes the shard in the snapshot
      * @param stored the archive, as the store described it after the write
-     * @param snapshotAt when its snapshot was begun; empty for a rehearsal, and from a member with an earlier version
+     * @param snapshotAt when its snapshot was begun; empty for a test restore, and from a member with an earlier version
      */
     public record WrittenShard(
             ManifestShard entry, ShardDescription description, StoredObject stored, Optional<Instant> snapshotAt) {

@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpace;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.store.StoreErrorFormat;
@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes the requested shards of a backup for its coordinator, which can be this member, or rehearses their restore. There is only one
+ * Writes the requested shards of a backup for its coordinator, which can be this member, or tests their restore. There is only one
  * attempt: the coordinator decides whether and where to try again, and removes the files of this attempt.
  */
 public final class ShardTask implements TaskHandler {
@@ -37,25 +37,25 @@ public final class ShardTask implements TaskHandler {
     public static final String TYPE = JobTree.BACKUP_PART;
 
     /** Of a type of its own, so that no backup waits for it. */
-    public static final String REHEARSAL_TYPE = JobTree.REHEARSAL_PART;
+    public static final String TEST_RESTORE_TYPE = JobTree.TEST_RESTORE_PART;
 
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final JobServices services;
     private final ShardBackupHandler shardHandler;
-    private final MemberRehearsal rehearsal;
-    private final SnapshotSpace space;
+    private final MemberTestRestore testRestore;
+    private final SnapshotSpaceLimit space;
 
-    ShardTask(JobServices services, ShardBackupHandler shardHandler, MemberRehearsal rehearsal) {
+    ShardTask(JobServices services, ShardBackupHandler shardHandler, MemberTestRestore testRestore) {
         this.services = services;
         this.shardHandler = shardHandler;
-        this.rehearsal = rehearsal;
-        this.space = new SnapshotSpace(
+        this.testRestore = testRestore;
+        this.space = new SnapshotSpaceLimit(
                 services.restore().target()::usableBytes, services.backup().ticker());
     }
 
     static String typeOf(ShardBackupRequest request) {
-        return request.rehearsal() ? REHEARSAL_TYPE : TYPE;
+        return request.testRestore() ? TEST_RESTORE_TYPE : TYPE;
     }
 
     @Override
@@ -67,8 +67,8 @@ public final class ShardTask implements TaskHandler {
         control.retryDuring(services.outages());
         try (BackupRepository repository = Repositories.open(services.repositories(), request.location(), control)) {
             return result(
-                    request.rehearsal()
-                            ? rehearsal.run(new RestoreId(context.task().id().value()), request, repository, control)
+                    request.testRestore()
+                            ? testRestore.run(new RestoreId(context.task().id().value()), request, repository, control)
                             : backUp(context, request, repository, control));
         } catch (JobStoppedException e) {
             throw stopped(e, control, request);
@@ -102,7 +102,7 @@ public final class ShardTask implements TaskHandler {
         ReusableShards earlier = ReusableShards.of(services.queue().tasks(TYPE), request);
         AssignedShardBackup backup = new AssignedShardBackup(
                 services.backup(), request, repository, control, earlier, shardHandler.lastLock());
-        SnapshotSpace.Share share = space.newShare(() -> {});
+        SnapshotSpaceLimit.Share share = space.newShare(() -> {});
         Retries.Condition limit = share.begin(context.task().id(), control);
         try (limit) {
             return backup.run(share);
@@ -127,7 +127,7 @@ public final class ShardTask implements TaskHandler {
     }
 
     private TaskControl.Listener transfers(ShardBackupRequest request) {
-        return request.rehearsal() ? TaskControl.Listener.NONE : TaskControl.Listener.ofBackups(services.metrics());
+        return request.testRestore() ? TaskControl.Listener.NONE : TaskControl.Listener.ofBackups(services.metrics());
     }
 
     /** A job that is stopped while it waits for the store sees the failure of the store. That is not why it ends. */

@@ -1,4 +1,4 @@
-/** Backups and rehearsals in a cluster: assigns shards to members, and calls other members. */
+/** Backups and test restores in a cluster: assigns shards to members, and calls other members. */
 @NullMarked
 package dev.outrigger.backup.internal.node.cluster;
 

@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.MaintenanceService;
+import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.schedule.NextBackup;
-import dev.outrigger.backup.internal.job.schedule.PolicyMeaning;
+import dev.outrigger.backup.internal.job.schedule.PolicyEffectsText;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
-import dev.outrigger.backup.internal.operation.replacement.ReplacementNote;
-import dev.outrigger.backup.internal.repository.BackupsBelow;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementNotice;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
@@ -47,13 +47,13 @@ public final class BackupOverview {
     private static final Comparator<Found> NEWEST_FIRST =
             Comparator.comparing(found -> found.entry().timestamp().orElse(Instant.MIN), Comparator.reverseOrder());
 
-    private final MaintenanceService maintenance;
+    private final StoredBackupService maintenance;
     private final Supplier<Set<Location>> locations;
     private final Supplier<Node> node;
     private final Runnable locationFailed;
     private final DaemonThreadPool threads = DaemonThreadPool.of("list", MAX_THREADS);
-    private final SearchesBelow below;
-    private final RecentListings recent;
+    private final SublocationSearches below;
+    private final ListingCache recent;
 
     /** The queries that are not answered yet. So a location that hangs has one thread, however often it is asked. */
     private final Map<Query, BackgroundCall<Optional<Listing>>> running = new ConcurrentHashMap<>();
@@ -69,7 +69,7 @@ public final class BackupOverview {
      */
     public BackupOverview(
             JobServices services,
-            MaintenanceService maintenance,
+            StoredBackupService maintenance,
             Supplier<Set<Location>> locations,
             Supplier<Node> node,
             Runnable locationFailed) {
@@ -77,8 +77,8 @@ public final class BackupOverview {
         this.locations = locations;
         this.node = node;
         this.locationFailed = locationFailed;
-        this.below = new SearchesBelow(services.repositories(), services.nanoTime(), threads);
-        this.recent = new RecentListings(services.repositories(), services.nanoTime());
+        this.below = new SublocationSearches(services.repositories(), services.nanoTime(), threads);
+        this.recent = new ListingCache(services.repositories(), services.nanoTime());
     }
 
     /**
@@ -93,9 +93,9 @@ public final class BackupOverview {
             WriterName writer,
             Optional<NextBackup> nextBackup,
             boolean paused,
-            List<PolicyMeaning> policies,
+            List<PolicyEffectsText> policies,
             Optional<Instant> restoredAt,
-            Optional<ReplacementNote> note) {}
+            Optional<ReplacementNotice> note) {}
 
     /** A backup, and the page that has more about it. */
     record Found(BackupEntry entry, BackupPage page) {}
@@ -112,7 +112,7 @@ public final class BackupOverview {
             List<Found> backups,
             boolean truncated,
             TreeMap<String, Optional<String>> locations,
-            BackupsBelow below,
+            SublocationsWithBackups below,
             Node node) {}
 
     private record Query(Location location, int limit, boolean cached) {}
@@ -134,11 +134,11 @@ public final class BackupOverview {
     record Listing(Location location, Optional<String> error, Optional<BackupPage> page) {}
 
     /** Searches below a location that a client has named. */
-    BackupsBelow below(Location location) {
+    SublocationsWithBackups below(Location location) {
         return below.now(location);
     }
 
-    /** @param cached whether the client accepts {@link RecentListings} */
+    /** @param cached whether the client accepts {@link ListingCache} */
     Result list(int limit, boolean cached) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
         List<Location> answering = new ArrayList<>();
@@ -161,7 +161,7 @@ public final class BackupOverview {
                 backups.subList(0, Math.min(limit, backups.size())),
                 truncated || backups.size() > limit,
                 errors,
-                backups.isEmpty() ? below.recent(answering, cached, deadline) : BackupsBelow.NONE,
+                backups.isEmpty() ? below.recent(answering, cached, deadline) : SublocationsWithBackups.NONE,
                 node.get());
     }
 

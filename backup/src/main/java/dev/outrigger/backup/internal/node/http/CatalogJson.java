@@ -5,14 +5,14 @@ import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.job.MaintenanceService;
-import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.StoredBackupService;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.schedule.EndedBackup;
 import dev.outrigger.backup.internal.job.schedule.NextBackup;
-import dev.outrigger.backup.internal.job.schedule.PolicyMeaning;
+import dev.outrigger.backup.internal.job.schedule.PolicyEffectsText;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
-import dev.outrigger.backup.internal.repository.BackupsBelow;
+import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
@@ -27,7 +27,7 @@ final class CatalogJson {
 
     private CatalogJson() {}
 
-    static byte[] page(BackupPage page, BackupsBelow below, Optional<EndedBackup> failure) {
+    static byte[] page(BackupPage page, SublocationsWithBackups below, Optional<EndedBackup> failure) {
         return JsonWriter.object(json -> {
             json.objects("backups", page.backups(), (fields, entry) -> write(fields, entry, page))
                     .field("truncated", page.truncated())
@@ -69,7 +69,7 @@ final class CatalogJson {
         });
     }
 
-    private static void writePolicy(JsonWriter json, PolicyMeaning policy) {
+    private static void writePolicy(JsonWriter json, PolicyEffectsText policy) {
         json.field("location", policy.location())
                 .field("summary", policy.summary())
                 .strings("next_times", policy.nextTimes())
@@ -78,8 +78,8 @@ final class CatalogJson {
                 .strings("warnings", policy.warnings());
     }
 
-    private static void writeBelow(JsonWriter json, BackupsBelow below) {
-        if (!below.equals(BackupsBelow.NONE)) {
+    private static void writeBelow(JsonWriter json, SublocationsWithBackups below) {
+        if (!below.equals(SublocationsWithBackups.NONE)) {
             below.write(json);
         }
     }
@@ -120,15 +120,15 @@ final class CatalogJson {
         writeRestores(json, page.restores().getOrDefault(entry.id(), List.of()));
     }
 
-    /** Writes when and how the backup was last proven to be good. A rehearsed restore proves more than reading it. */
+    /** Writes when and how the backup was last proven to be good. A test restore proves more than reading it. */
     private static void writeProof(JsonWriter json, BackupEntry entry) {
         Optional<Instant> restored = entry.checks().provenAt();
         Optional<Instant> read = entry.checks().readAt();
         json.field("proven_at", restored.or(() -> read).orElse(null))
                 .field(
                         "proven_by",
-                        restored.map(time -> RehearsalTask.BY_RESTORE)
-                                .or(() -> read.map(time -> RehearsalTask.BY_READING))
+                        restored.map(time -> TestRestoreTask.BY_RESTORE)
+                                .or(() -> read.map(time -> TestRestoreTask.BY_READING))
                                 .orElse(null));
     }
 
@@ -147,7 +147,7 @@ final class CatalogJson {
      * Returns a manifest, the last result of its verification, when a rule may delete the backup, and the restores that use it: {@code
      * {manifest, verification:{verified_at, node, …}|null, retention, restores:[…]}}.
      */
-    static byte[] backup(MaintenanceService.Details backup) {
+    static byte[] backup(StoredBackupService.Details backup) {
         return JsonWriter.object(json -> {
             json.encodedField("manifest", UNSIGNED.encode(backup.manifest()))
                     .optionalObject("verification", backup.verification(), (fields, record) -> record.write(fields))

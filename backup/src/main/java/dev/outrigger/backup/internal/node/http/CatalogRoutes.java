@@ -3,16 +3,16 @@ package dev.outrigger.backup.internal.node.http;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.job.MaintenanceService;
-import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.StoredBackupService;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.schedule.EndedBackup;
-import dev.outrigger.backup.internal.job.schedule.LatestBackups;
+import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
-import dev.outrigger.backup.internal.repository.BackupsBelow;
 import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves {@code /backups} below the prefix of the admin API: lists, verifies, proves and deletes backups.
+ * Serves {@code /backups} below the prefix of the admin API: lists, verifies, tests and deletes backups.
  *
  * <pre>
  *   GET    …/backups?location=               {"backups":[…],"truncated":false,"next":null}, newest first; ?limit, ?cursor
@@ -63,7 +63,7 @@ public final class CatalogRoutes {
             .optional("warnings", DestructiveRequest.WARNINGS)
             .named("BackupJob");
 
-    private static final JsonSchema GC_JOB = JsonSchema.object()
+    private static final JsonSchema CLEANUP_JOB = JsonSchema.object()
             .field("job_id", JsonSchema.string())
             .field("status", JsonSchema.enumOf("running"))
             .optional("warnings", DestructiveRequest.WARNINGS);
@@ -159,7 +159,7 @@ public final class CatalogRoutes {
     private static final Operation VERIFY =
             OF_BACKUP.requestBody(LOCATION).responses(202, "A job verifies the backup.", Response.JSON, JOB);
 
-    private static final Operation PROVE = OF_BACKUP
+    private static final Operation TEST_RESTORE = OF_BACKUP
             .requestBody(LOCATION)
             .responses(
                     202,
@@ -202,21 +202,24 @@ public final class CatalogRoutes {
             .query("last", FLAG, "Deletes the last good copies of tables, and the backups kept for changed files, too.")
             .query("own", FLAG, "Required to delete the backups of this node's own writer.")
             .query("dry_run", FLAG, "Only reports what would be deleted." + ALSO_IN_BODY)
-            .responses(202, "A job deletes the backups.", Response.JSON, GC_JOB)
+            .responses(202, "A job deletes the backups.", Response.JSON, CLEANUP_JOB)
             .error(409, "The writer is this node's own, and own is not true.");
 
     private static final Operation GC = DESTRUCTIVE
             .query("dry_run", FLAG, "Only reports what would be deleted, and by which retention rule.")
             .requestBody(LOCATION.optional("dry_run", JsonSchema.anyOf(JsonSchema.bool(), FLAG)))
-            .responses(202, "A job runs the cleanup.", Response.JSON, GC_JOB);
+            .responses(202, "A job runs the cleanup.", Response.JSON, CLEANUP_JOB);
 
-    private final MaintenanceService maintenance;
+    private final StoredBackupService maintenance;
     private final BackupOverview overview;
-    private final LatestBackups latest;
+    private final LatestBackupOutcomes latest;
     private final JobResponse jobResponse;
 
     private CatalogRoutes(
-            MaintenanceService maintenance, BackupOverview overview, LatestBackups latest, JobResponse jobResponse) {
+            StoredBackupService maintenance,
+            BackupOverview overview,
+            LatestBackupOutcomes latest,
+            JobResponse jobResponse) {
         this.maintenance = maintenance;
         this.overview = overview;
         this.latest = latest;
@@ -224,9 +227,9 @@ public final class CatalogRoutes {
     }
 
     public static List<Route> of(
-            MaintenanceService maintenance,
+            StoredBackupService maintenance,
             BackupOverview overview,
-            LatestBackups latest,
+            LatestBackupOutcomes latest,
             JobResponse jobResponse,
             SidecarContext sidecar) {
         CatalogRoutes routes = new CatalogRoutes(maintenance, overview, latest, jobResponse);
@@ -259,13 +262,13 @@ public final class CatalogRoutes {
                                 request -> routes.submit(VerifyTask.TYPE, request, maintenance::verify))),
                 Route.writing(Method.POST, all + "/{id}/prove")
                         .summary("Runs a test restore of a backup")
-                        .describedBy(PROVE)
+                        .describedBy(TEST_RESTORE)
                         .handledBy(ErrorMapping.wrap(
-                                request -> routes.submit(RehearsalTask.TYPE, request, maintenance::prove))),
+                                request -> routes.submit(TestRestoreTask.TYPE, request, maintenance::testRestore))),
                 Route.writing(Method.POST, sidecar.adminPrefix() + "/gc")
                         .summary("Deletes expired backups, and files that belong to no backup")
                         .describedBy(GC)
-                        .handledBy(ErrorMapping.wrap(routes::collectGarbage)));
+                        .handledBy(ErrorMapping.wrap(routes::cleanUp)));
     }
 
     private Response list(Request request) throws IOException, RejectedRequestException {
@@ -276,8 +279,8 @@ public final class CatalogRoutes {
         Location location = location(request);
         Optional<String> cursor = request.query().first("cursor");
         BackupPage page = maintenance.listOnRequest(location, limit, cursor);
-        BackupsBelow below =
-                page.backups().isEmpty() && cursor.isEmpty() ? overview.below(location) : BackupsBelow.NONE;
+        SublocationsWithBackups below =
+                page.backups().isEmpty() && cursor.isEmpty() ? overview.below(location) : SublocationsWithBackups.NONE;
         Optional<EndedBackup> failure = latest.failures().stream()
                 .filter(backup -> backup.location().equals(location.toString()))
                 .findFirst();
@@ -341,14 +344,14 @@ public final class CatalogRoutes {
         return Response.empty(204);
     }
 
-    private Response collectGarbage(Request request) throws RejectedRequestException, IOException {
+    private Response cleanUp(Request request) throws RejectedRequestException, IOException {
         DestructiveRequest checked = DestructiveRequest.of(request, GC);
         Location location = bodyLocation(request);
         boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
 
         request.notes().operation("gc").backend(location.toString());
-        return accepted(maintenance.collectGarbage(location, dryRun), checked);
+        return accepted(maintenance.cleanUp(location, dryRun), checked);
     }
 
     private Response deleteSelected(Request request) throws RejectedRequestException, IOException {

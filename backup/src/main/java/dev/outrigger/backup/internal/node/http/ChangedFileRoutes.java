@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.retention.ChangedTable;
+import dev.outrigger.backup.internal.repository.retention.TableChangeRecords;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Method;
@@ -84,7 +84,7 @@ public final class ChangedFileRoutes {
                         repository -> Response.json(
                                 200,
                                 ChangedFilesJson.page(
-                                        ChangedTable.read(services.backup(), repository, writer),
+                                        TableChangeRecords.read(services.backup(), repository, writer),
                                         repository.changes(),
                                         writer,
                                         cursor)));
@@ -106,7 +106,7 @@ public final class ChangedFileRoutes {
                 .operation("remove the records of changed files of table " + table)
                 .backend(location.toString());
         int removed = services.repositories()
-                .ask(location, repository -> ChangedTable.remove(repository, writer, table, version));
+                .ask(location, repository -> TableChangeRecords.remove(repository, writer, table, version));
         LOG.info(
                 "An operator has removed the records of changed files of table {} at {} ({} in all)",
                 table,

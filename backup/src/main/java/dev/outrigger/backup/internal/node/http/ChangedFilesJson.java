@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.ChangeRecord;
 import dev.outrigger.backup.internal.repository.ChangeRecords;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
-import dev.outrigger.backup.internal.repository.retention.ChangedTable;
+import dev.outrigger.backup.internal.repository.retention.TableChangeRecords;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
@@ -45,12 +45,12 @@ final class ChangedFilesJson {
 
     static final int MAX_KEPT = 100;
 
-    private record Listed(ChangedTable table, ChangeRecordName name, String file) {}
+    private record Listed(TableChangeRecords table, ChangeRecordName name, String file) {}
 
     private ChangedFilesJson() {}
 
     /** Reads the records whose names follow a cursor, as many as a page has. */
-    static byte[] page(List<ChangedTable> tables, ChangeRecords changes, WriterName writer, String cursor)
+    static byte[] page(List<TableChangeRecords> tables, ChangeRecords changes, WriterName writer, String cursor)
             throws IOException {
         List<Listed> rest = tables.stream()
                 .flatMap(table -> table.records().stream()
@@ -59,10 +59,10 @@ final class ChangedFilesJson {
                 .sorted(Comparator.comparing(Listed::file))
                 .toList();
         List<Listed> page = rest.subList(0, Math.min(ChangeRecords.MAX_READ, rest.size()));
-        Map<ChangedTable, String> versions = new HashMap<>();
+        Map<TableChangeRecords, String> versions = new HashMap<>();
         List<JsonWriter.Part> records = new ArrayList<>();
         for (Listed listed : page) {
-            String version = versions.computeIfAbsent(listed.table(), ChangedTable::version);
+            String version = versions.computeIfAbsent(listed.table(), TableChangeRecords::version);
             Optional<ChangeRecord> content = changes.read(writer, listed.name());
             records.add(json -> write(json, listed, version, content));
         }

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node.http;
 import static dev.outrigger.http.internal.DryRunGuard.DRY_RUN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.operation.restore.DryRun;
+import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Operation.Parameter;
 import dev.outrigger.http.ProblemException;
@@ -141,24 +141,24 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
         return Excerpt.of(name, MAX_NAME_CHARS) + ": unknown " + kind + ", ignored";
     }
 
-    /** Tells whether a deletion or a garbage collection only counts. */
+    /** Tells whether a deletion or a cleanup only counts. */
     boolean isDryRun() {
         return only(dryRuns.stream().map(word -> ErrorMapping.flag(DRY_RUN, word)))
                 .orElse(false);
     }
 
     /** Returns how much a restore checks; empty if it restores. */
-    Optional<DryRun> depth() {
+    Optional<DryRunDepth> depth() {
         return only(dryRuns.stream().map(DestructiveRequest::depth)).flatMap(depth -> depth);
     }
 
-    private static Optional<DryRun> depth(String word) {
+    private static Optional<DryRunDepth> depth(String word) {
         return switch (word.strip().toLowerCase(Locale.ROOT)) {
             case "false" -> Optional.empty();
-            case "true" -> Optional.of(DryRun.METADATA);
+            case "true" -> Optional.of(DryRunDepth.METADATA);
             default ->
-                Optional.of(
-                        ErrorMapping.constant(DRY_RUN, word, DryRun.values(), "true, false, files, metadata or data"));
+                Optional.of(ErrorMapping.constant(
+                        DRY_RUN, word, DryRunDepth.values(), "true, false, files, metadata or data"));
         };
     }
 

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.DroppedTableService;
-import dev.outrigger.backup.internal.job.GcTask;
-import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
@@ -26,7 +26,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what jobs are about, and which are parts of others. A part has the token of its backup, or the id of its rehearsal, so nothing is stored
+ * Tells what jobs are about, and which are parts of others. A part has the token of its backup, or the id of its test restore, so nothing is stored
  * for this. The payloads of the host's jobs are never read. For one request, used by one thread.
  */
 public final class JobTree {
@@ -34,14 +34,14 @@ public final class JobTree {
     /** The type of the jobs that write shards of a cluster's backup. */
     public static final String BACKUP_PART = "backup-shards";
 
-    /** The type of the jobs that rehearse the restore of shards. */
-    public static final String REHEARSAL_PART = "prove-shards";
+    /** The type of the jobs that test the restore of shards. */
+    public static final String TEST_RESTORE_PART = "prove-shards";
 
     static final int MAX_PARTS = 20;
 
-    private static final Set<String> PARTS = Set.of(BACKUP_PART, REHEARSAL_PART);
-    private static final Set<String> PARENTS = Set.of(BackupTask.TYPE, RehearsalTask.TYPE);
-    private static final Set<String> MAINTENANCE = Set.of(VerifyTask.TYPE, GcTask.TYPE);
+    private static final Set<String> PARTS = Set.of(BACKUP_PART, TEST_RESTORE_PART);
+    private static final Set<String> PARENTS = Set.of(BackupTask.TYPE, TestRestoreTask.TYPE);
+    private static final Set<String> MAINTENANCE = Set.of(VerifyTask.TYPE, CleanupTask.TYPE);
     private static final JsonObject NOTHING = JsonReader.object("{}".getBytes(UTF_8));
 
     private final TaskQueue queue;
@@ -75,7 +75,7 @@ public final class JobTree {
         }
         boolean isRoutine = job.type().equals(BackupScheduler.TYPE)
                 || job.type().equals(DroppedTableService.TYPE)
-                || (job.type().equals(GcTask.TYPE) && flag(payload(job), "after_backup"));
+                || (job.type().equals(CleanupTask.TYPE) && flag(payload(job), "after_backup"));
         boolean hasTrouble = job.state() == TaskState.FAILED
                 || (!job.state().isFinal() && job.lastError().isPresent());
         return isRoutine && !hasTrouble ? Role.BACKGROUND : Role.MAIN;
@@ -140,7 +140,7 @@ public final class JobTree {
         return parts.getOrDefault(token(job), List.of());
     }
 
-    /** Returns what a job has in common with its parts. The payload of a rehearsal has no token. */
+    /** Returns what a job has in common with its parts. The payload of a test restore has no token. */
     private static String token(Task job) {
         return payload(job).optionalString("token").orElse(job.id().value());
     }

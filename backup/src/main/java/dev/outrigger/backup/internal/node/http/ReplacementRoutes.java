@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node.http;
 
-import dev.outrigger.backup.internal.operation.replacement.Replacement;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementCheck;
-import dev.outrigger.backup.internal.operation.replacement.ReplacementNote;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementNotice;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Response;
@@ -66,21 +66,21 @@ public final class ReplacementRoutes {
      * @param tablesLost tells whether the host has none of the tables of its backups, which needs no new state directory
      */
     public static LibraryRegistrar.Line statusLine(
-            Supplier<Optional<ReplacementNote>> note, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {
+            Supplier<Optional<ReplacementNotice>> note, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {
         Supplier<String> remedy =
                 () -> "Restore a backup, or send " + names.get().adminRequest("PUT", "/dropped-tables/TABLE")
                         + "?location=LOCATION for each table that is gone on purpose.";
         return new LibraryRegistrar.Line(
-                () -> note.get().map(ReplacementNote::message).orElse(tablesLost.getAsBoolean() ? remedy.get() : ""),
+                () -> note.get().map(ReplacementNotice::message).orElse(tablesLost.getAsBoolean() ? remedy.get() : ""),
                 () -> note.get()
-                        .flatMap(ReplacementNote::headline)
+                        .flatMap(ReplacementNotice::headline)
                         .or(() -> Optional.of("This node has none of the tables of its backups")
                                 .filter(any -> tablesLost.getAsBoolean())),
                 Optional.of(ReplacementCheck.NAME));
     }
 
     public static List<Route> of(
-            Replacement replacement, Supplier<Optional<ReplacementNote>> note, SidecarContext sidecar) {
+            ReplacementService replacement, Supplier<Optional<ReplacementNotice>> note, SidecarContext sidecar) {
         String path = sidecar.adminPrefix() + "/replacement";
         return List.of(
                 Route.get(path)

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.job.MaintenanceService;
 import dev.outrigger.backup.internal.job.RestoreService;
+import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.result.TableResults;
-import dev.outrigger.backup.internal.operation.restore.DryRun;
+import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePreview;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
@@ -82,17 +82,17 @@ public final class RestoreRoutes {
             .error(507, "There is not enough free space for the restore.");
 
     private final RestoreService service;
-    private final MaintenanceService maintenance;
+    private final StoredBackupService maintenance;
     private final JobResponse jobResponse;
 
-    private RestoreRoutes(RestoreService service, MaintenanceService maintenance, JobResponse jobResponse) {
+    private RestoreRoutes(RestoreService service, StoredBackupService maintenance, JobResponse jobResponse) {
         this.service = service;
         this.maintenance = maintenance;
         this.jobResponse = jobResponse;
     }
 
     public static List<Route> of(
-            RestoreService service, MaintenanceService maintenance, JobResponse jobResponse, SidecarContext sidecar) {
+            RestoreService service, StoredBackupService maintenance, JobResponse jobResponse, SidecarContext sidecar) {
         RestoreRoutes routes = new RestoreRoutes(service, maintenance, jobResponse);
         return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/restore")
                 .summary("Restores tables from a backup")
@@ -102,7 +102,7 @@ public final class RestoreRoutes {
 
     private Response restore(Request request) throws Exception {
         DestructiveRequest checked = DestructiveRequest.of(request, OPERATION);
-        Optional<DryRun> depth = checked.depth();
+        Optional<DryRunDepth> depth = checked.depth();
         RestoreRequest restore = ErrorMapping.parse(() -> read(BackupRequestBody.object(request)));
         jobResponse.requireAccepting();
         request.notes()
@@ -118,7 +118,7 @@ public final class RestoreRoutes {
                 checked.withWarnings(submitted.warnings())::writeWarnings);
     }
 
-    private Response dryRun(RestoreRequest restore, DryRun depth, DestructiveRequest checked) throws Exception {
+    private Response dryRun(RestoreRequest restore, DryRunDepth depth, DestructiveRequest checked) throws Exception {
         RestoreService.CheckedRestore found = service.dryRun(restore, depth);
         RestorePreview preview = found.preview();
         OptionalLong usable = preview.usableBytes();
@@ -131,7 +131,7 @@ public final class RestoreRoutes {
                     .anyField("estimated_seconds", secondsRoundedUp.orElse(null));
             checked.withWarnings(found.warnings()).writeWarnings(json);
         };
-        if (depth != DryRun.DATA) {
+        if (depth != DryRunDepth.DATA) {
             return Response.json(
                     200, TableResults.ofDryRun(preview, "checked").encode(json -> json.nullField("job_id"), findings));
         }

@@ -28,10 +28,10 @@ final class HangingJobs {
     }
 
     /** Compares the jobs with what earlier calls have seen. */
-    synchronized List<Stoppage> find(List<RecurringJob> recurring, Collection<Task> jobs, long nanoTime) {
+    synchronized List<UpkeepProblem> find(List<RecurringJob> recurring, Collection<Task> jobs, long nanoTime) {
         Map<Position, Long> before = reachedAt;
         reachedAt = new HashMap<>();
-        List<Stoppage> found = new ArrayList<>();
+        List<UpkeepProblem> found = new ArrayList<>();
         for (RecurringJob kind : recurring) {
             for (Task job : kind.unfinished(jobs)
                     .filter(each -> each.state() == TaskState.RUNNING)
@@ -39,7 +39,7 @@ final class HangingJobs {
                 long since = before.getOrDefault(Position.of(job), nanoTime);
                 reachedAt.put(Position.of(job), since);
                 if (nanoTime - since >= MAX_STANDSTILL.toNanos()) {
-                    found.add(new Stoppage(
+                    found.add(new UpkeepProblem(
                             kind.name() + " at " + kind.location() + " has made no progress for a day",
                             "Check whether the disk or store hangs, or the host pauses job " + job.id()
                                     + ". A restart of the node begins that job again"));

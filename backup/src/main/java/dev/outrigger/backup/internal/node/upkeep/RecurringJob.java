@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
-import dev.outrigger.backup.internal.job.GcTask;
+import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.queue.Backoff;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * That often shows long before the job is overdue, and retention has no deadline.
  *
  * @param name for people
- * @param failures how many in a row are a stoppage
+ * @param failures how many in a row are a problem
  * @param scheduled empty for retention
  */
 record RecurringJob(String type, String name, Location location, int failures, Optional<ScheduledJob> scheduled) {
@@ -35,7 +35,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
     /** Jobs that have waited in vain count only after so long. The store may come back, and the check of locations reports it meanwhile. */
     static final Duration MAX_OUTAGE = Duration.ofHours(6);
 
-    /** After one failure of a verification or a rehearsal, the next run often has another backup, or more space. */
+    /** After one failure of a verification or a test restore, the next run often has another backup, or more space. */
     static final int SCHEDULED_FAILURES = 2;
 
     /** Retention has no schedule of its own, and the next backup may be days away, or the job of another member. */
@@ -46,9 +46,9 @@ record RecurringJob(String type, String name, Location location, int failures, O
         for (BackupPolicy policy : policies.policies()) {
             Location at = Location.parse(policy.location());
             if (policies.retention(at).isPresent()) {
-                all.add(new RecurringJob(GcTask.TYPE, "Retention", at, 1, Optional.empty()));
+                all.add(new RecurringJob(CleanupTask.TYPE, "Retention", at, 1, Optional.empty()));
             }
-            for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.SCRUB, ScheduledJob.Kind.PROVE)) {
+            for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.VERIFY_ALL, ScheduledJob.Kind.TEST_RESTORE)) {
                 if (kind.scheduleIn(policy).isPresent()) {
                     all.add(new RecurringJob(
                             kind.label(),
@@ -63,12 +63,12 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     /** @param settledUntil failures before this time do not count */
-    Optional<Stoppage> stoppage(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
+    Optional<UpkeepProblem> problem(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
         return repeatedFailure(newestFirst, settledUntil, names)
                 .or(() -> unfinished(newestFirst)
                         .filter(RecurringJob::hasWaitedLong)
                         .findFirst()
-                        .map(job -> new Stoppage(
+                        .map(job -> new UpkeepProblem(
                                 name + " at " + location + " has waited for more than " + MAX_OUTAGE.toHours()
                                         + " hours. " + job.lastError().orElseThrow(),
                                 "Job " + job.id() + " continues by itself when the cause is repaired")));
@@ -80,7 +80,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
 
     /** Tells whether this is retention, and its last job has failed a while ago. */
     boolean needsCollection(Collection<Task> newestFirst, Instant now) {
-        return type.equals(GcTask.TYPE)
+        return type.equals(CleanupTask.TYPE)
                 && runs(newestFirst)
                         .findFirst()
                         .filter(job -> job.state() == TaskState.FAILED
@@ -88,7 +88,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
                         .isPresent();
     }
 
-    private Optional<Stoppage> repeatedFailure(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
+    private Optional<UpkeepProblem> repeatedFailure(
+            Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
         List<Task> failed = failedInARow(newestFirst).stream()
                 .filter(job -> !endOf(job).isBefore(settledUntil))
                 .toList();
@@ -102,7 +103,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
         if (!lasts && failed.stream().filter(job -> !hasWaitedInVain(job)).count() < failures) {
             return Optional.empty();
         }
-        return Optional.of(new Stoppage(
+        return Optional.of(new UpkeepProblem(
                 name + " at " + location + " has failed each time on this node since "
                         + since.truncatedTo(ChronoUnit.SECONDS) + ". "
                         + newest.lastError().orElse("The log has the reason"),

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.MaintenanceService;
+import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The check {@code backup-upkeep}: fails while there is a {@link Stoppage} at a location with a policy. Not critical, since the node serves
+ * The check {@code backup-upkeep}: fails while there is a {@link UpkeepProblem} at a location with a policy. Not critical, since the node serves
  * its data all the same. It stores nothing: the location and the records of jobs tell it everything again after a restart. Safe for use by
  * many threads.
  */
@@ -43,11 +43,11 @@ public final class UpkeepCheck implements HealthCheck {
     private static final int MAX_ACTION_CHARS = 950;
 
     private final JobServices services;
-    private final List<SurveyedLocation> locations;
+    private final List<MonitoredLocation> locations;
     private final List<RecurringJob> unlessPaused;
     private final BooleanSupplier started;
     private final LostTables lostTables;
-    private final MaintenanceService maintenance;
+    private final StoredBackupService maintenance;
     private final JobDeadlines deadlines;
     private final HangingJobs hanging = new HangingJobs();
 
@@ -59,7 +59,7 @@ public final class UpkeepCheck implements HealthCheck {
      */
     public UpkeepCheck(
             JobServices services,
-            MaintenanceService maintenance,
+            StoredBackupService maintenance,
             JobDeadlines deadlines,
             TableWriter writer,
             List<Location> roots,
@@ -71,7 +71,7 @@ public final class UpkeepCheck implements HealthCheck {
         List<Location> ofPolicies = services.policies().locations();
         this.locations = (ofPolicies.isEmpty() ? roots : ofPolicies)
                 .stream()
-                        .map(location -> new SurveyedLocation(location, services, lostTables))
+                        .map(location -> new MonitoredLocation(location, services, lostTables))
                         .toList();
         this.unlessPaused = RecurringJob.of(services.policies());
         this.started = started;
@@ -87,28 +87,29 @@ public final class UpkeepCheck implements HealthCheck {
     @Override
     public HealthResult check() {
         if (started.getAsBoolean()) {
-            locations.forEach(SurveyedLocation::startIfDue);
+            locations.forEach(MonitoredLocation::startIfDue);
         }
         BackgroundCall.join(surveys(), PATIENCE);
         lostTables.askIfDue();
-        List<Stoppage> stoppages = new ArrayList<>();
+        List<UpkeepProblem> problems = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        for (SurveyedLocation each : locations) {
-            each.stoppages().ifPresentOrElse(stoppages::addAll, () -> notes.add(each.location() + " is not read yet"));
+        for (MonitoredLocation each : locations) {
+            each.problems().ifPresentOrElse(problems::addAll, () -> notes.add(each.location() + " is not read yet"));
         }
-        stoppages.addAll(checkJobs());
-        HealthResult result = stoppages.isEmpty()
+        problems.addAll(checkJobs());
+        HealthResult result = problems.isEmpty()
                 ? HealthResult.healthy()
                 : HealthResult.unhealthy(Sentences.join(
-                                stoppages.stream().map(Stoppage::cause).toArray(String[]::new)))
-                        .withAction(action(stoppages));
+                                problems.stream().map(UpkeepProblem::cause).toArray(String[]::new)))
+                        .withAction(action(problems));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 
     /** Returns as many whole remedies as an action can have. A cut would break the requests that they name. */
-    private static String action(List<Stoppage> stoppages) {
+    private static String action(List<UpkeepProblem> problems) {
         String action = "";
-        for (String remedy : stoppages.stream().map(Stoppage::remedy).distinct().toList()) {
+        for (String remedy :
+                problems.stream().map(UpkeepProblem::remedy).distinct().toList()) {
             String longer = Sentences.join(action, remedy);
             if (!action.isEmpty() && longer.length() > MAX_ACTION_CHARS) {
                 return Sentences.join(action, "The check then names the next step.");
@@ -119,24 +120,24 @@ public final class UpkeepCheck implements HealthCheck {
     }
 
     /** Also repeats retention that has failed. */
-    private List<Stoppage> checkJobs() {
+    private List<UpkeepProblem> checkJobs() {
         List<RecurringJob> recurring = services.policies().paused() ? List.of() : unlessPaused;
         Collection<Task> jobs = services.queue().tasks();
         Instant now = services.backup().clock().instant();
-        List<Stoppage> found = new ArrayList<>(
+        List<UpkeepProblem> found = new ArrayList<>(
                 hanging.find(recurring, jobs, services.nanoTime().getAsLong()));
         for (RecurringJob job : recurring) {
             Instant settledUntil = job.scheduled().map(deadlines::settledUntil).orElse(Instant.EPOCH);
-            Optional<Stoppage> failing =
-                    job.stoppage(jobs, settledUntil, services.backup().names().get());
+            Optional<UpkeepProblem> failing =
+                    job.problem(jobs, settledUntil, services.backup().names().get());
             failing.ifPresent(found::add);
             job.scheduled()
                     .flatMap(deadlines::overdue)
                     .filter(overdue -> overdue.isUnfinished() || failing.isEmpty())
-                    .ifPresent(overdue -> found.add(new Stoppage(overdue.cause(), overdue.remedy())));
+                    .ifPresent(overdue -> found.add(new UpkeepProblem(overdue.cause(), overdue.remedy())));
             if (started.getAsBoolean() && job.needsCollection(jobs, now)) {
                 try {
-                    maintenance.submitGcOnce(job.location());
+                    maintenance.submitCleanupOnce(job.location());
                 } catch (TaskRefusedException | TaskStoreException e) {
                     // The check of the state directory reports it, and the next call tries again.
                 }
@@ -150,13 +151,13 @@ public final class UpkeepCheck implements HealthCheck {
         return lostTables.areLost();
     }
 
-    /** Called after a request that may have ended a stoppage without a job. Does not block. */
+    /** Called after a request that may have ended a problem without a job. Does not block. */
     public void operatorHasActed() {
-        locations.forEach(SurveyedLocation::repeatIfStopped);
+        locations.forEach(MonitoredLocation::repeatIfStopped);
     }
 
     private List<? extends BackgroundCall<?>> surveys() {
-        return locations.stream().map(SurveyedLocation::call).toList();
+        return locations.stream().map(MonitoredLocation::call).toList();
     }
 
     /**

@@ -69,7 +69,7 @@ public final class BackupCatalog {
             throw new RejectedRequestException(
                     Reason.MALFORMED, "limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")");
         }
-        ListedRetention retention = ListedRetention.read(context, rule, repository);
+        RetentionExplainer retention = RetentionExplainer.read(context, rule, repository);
         CatalogScan scan = new CatalogScan(
                 repository,
                 cache,
@@ -97,7 +97,7 @@ public final class BackupCatalog {
      * @throws IOException if the store fails
      */
     public Optional<String> retention(BackupId id) throws IOException {
-        ListedRetention retention = ListedRetention.read(context, rule, repository);
+        RetentionExplainer retention = RetentionExplainer.read(context, rule, repository);
         CatalogScan scan = new CatalogScan(
                 repository, cache, retention, position -> position.id().equals(id), 1);
         repository.forEach(

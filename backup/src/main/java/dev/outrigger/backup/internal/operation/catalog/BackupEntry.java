@@ -3,13 +3,13 @@ package dev.outrigger.backup.internal.operation.catalog;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.Product;
-import dev.outrigger.backup.internal.format.manifest.Stamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.spi.TableName;
@@ -117,11 +117,11 @@ public record BackupEntry(
         return contents.map(BackupContents::sequence).orElse(0L);
     }
 
-    public Optional<Stamp> stamp() {
+    public Optional<LineageStamp> stamp() {
         return contents.flatMap(BackupContents::stamp);
     }
 
-    public Optional<Increment> increment() {
+    public Optional<IncrementalSummary> increment() {
         return contents.flatMap(BackupContents::increment);
     }
 
@@ -134,12 +134,12 @@ public record BackupEntry(
     }
 
     public Optional<Instant> verifiedAt() {
-        return checks.valid().map(VerificationName::time);
+        return checks.valid().map(VerificationRecordName::time);
     }
 
     /** Writes {@code size_bytes, added_bytes, series}. A full backup has added all its bytes. */
     public void writeSizes(JsonWriter json) {
-        Optional<Long> added = increment().map(Increment::addedBytes).or(this::sizeBytes);
+        Optional<Long> added = increment().map(IncrementalSummary::addedBytes).or(this::sizeBytes);
         json.anyField("size_bytes", sizeBytes().orElse(null))
                 .anyField("added_bytes", added.orElse(null))
                 .field("series", series().map(SeriesId::value).orElse(null));

@@ -5,11 +5,11 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.MarkerName;
-import dev.outrigger.backup.internal.format.names.RepositoryFile;
-import dev.outrigger.backup.internal.format.names.RepositoryFile.ManifestName;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VersionMap;
@@ -40,7 +40,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     private static final Comparator<Found> ORDER = Comparator.comparing(Found::position);
 
     private final BackupRepository repository;
-    private final ListedManifests reader;
+    private final ManifestBatchReader reader;
     private final String location;
     private final CatalogCache cache;
     private final Observer retention;
@@ -76,7 +76,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         this.limit = limit;
     }
 
-    /** What {@link ListedRetention} gets from a scan. A list without a node has no retention, and needs nothing. */
+    /** What {@link RetentionExplainer} gets from a scan. A list without a node has no retention, and needs nothing. */
     interface Observer {
 
         Observer NONE = new Observer() {};
@@ -104,8 +104,8 @@ final class CatalogScan implements BackupRepository.Visitor {
             List<MarkerName> restores,
             VerificationHistory results) {
 
-        ListedManifests.Entry entry() {
-            return ListedManifests.Entry.of(id, manifest);
+        ManifestBatchReader.Entry entry() {
+            return ManifestBatchReader.Entry.of(id, manifest);
         }
     }
 
@@ -132,7 +132,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         private final BackupId id;
         private final List<MarkerName> restores = new ArrayList<>();
         private Optional<StoredObject> manifest = Optional.empty();
-        private final List<VerificationName> results = new ArrayList<>();
+        private final List<VerificationRecordName> results = new ArrayList<>();
 
         private Described(BackupId id) {
             this.id = id;
@@ -140,10 +140,10 @@ final class CatalogScan implements BackupRepository.Visitor {
     }
 
     @Override
-    public void visit(RepositoryFile file, StoredObject object) throws IOException {
+    public void visit(RepositoryFileName file, StoredObject object) throws IOException {
         if (file instanceof ManifestName manifest) {
             described(manifest.id(), file).manifest = Optional.of(object);
-        } else if (file instanceof VerificationName result) {
+        } else if (file instanceof VerificationRecordName result) {
             described(result.id(), file).results.add(result);
         } else if (file instanceof MarkerName marker && marker.kind() == MarkerName.Kind.RESTORE) {
             described(marker.id(), file).restores.add(marker);
@@ -180,7 +180,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         }
     }
 
-    private Described described(BackupId id, RepositoryFile next) throws IOException {
+    private Described described(BackupId id, RepositoryFileName next) throws IOException {
         endBefore(next.file().value());
         if (described.isEmpty() || !described.element().id.equals(id)) {
             described.push(new Described(id));
@@ -201,7 +201,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     }
 
     /** A bad result changes the key: it names damaged tables, or the manifest may have rotted without a new version. */
-    private VersionMap.Key key(StoredObject manifest, List<VerificationName> results) {
+    private VersionMap.Key key(StoredObject manifest, List<VerificationRecordName> results) {
         StringBuilder scope = new StringBuilder(location);
         results.stream().filter(name -> !name.outcome().isFine()).forEach(name -> scope.append(name.file()));
         return VersionMap.Key.of(scope.toString(), manifest);

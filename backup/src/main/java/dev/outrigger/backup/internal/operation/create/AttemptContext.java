@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -42,7 +42,7 @@ public record AttemptContext(
     /** Returns what the backup can reuse; empty if it is whole. The first call lists the series. */
     Optional<SeriesBases> bases() throws IOException {
         Optional<BaseCache.Key> key = series().map(series ->
-                new BaseCache.Key(repository.location(), new SeriesFile.Member(series, request.id()), id()));
+                new BaseCache.Key(repository.location(), new SeriesMarkName.Member(series, request.id()), id()));
         return key.isEmpty() ? Optional.empty() : Optional.of(baseCache.get(key.get(), repository, context, control));
     }
 

@@ -2,20 +2,20 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.format.manifest.Stamp;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.repository.Answer;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
+import dev.outrigger.backup.internal.repository.ParallelResult;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -73,7 +73,7 @@ public final class BackupAttempt {
     private BackupSnapshots snapshots = new BackupSnapshots();
 
     private Optional<ClearTextGuard> guard = Optional.empty();
-    private Optional<Stamp> stamp = Optional.empty();
+    private Optional<LineageStamp> stamp = Optional.empty();
     private RestoreFence fence = RestoreFence.NONE;
     private Predicate<LockRecord> isOfUnknownJob = lock -> false;
 
@@ -109,7 +109,7 @@ public final class BackupAttempt {
     }
 
     /** Sets what the manifest says about the data of the node. Called before the attempt runs. */
-    public void stampWith(Stamp newStamp) {
+    public void stampWith(LineageStamp newStamp) {
         stamp = Optional.of(newStamp);
     }
 
@@ -142,7 +142,7 @@ public final class BackupAttempt {
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
             fence.beforeReading(() -> ownLock().isPresent());
-            List<IndexEntry> index = admit();
+            List<WriterIndexEntry> index = admit();
             BackupLock lock = acquireLock(WriterIndex.next(index));
             existing = existing(); // Committed and unlocked between the first read and the lock.
             if (existing.isEmpty()) {
@@ -152,14 +152,14 @@ public final class BackupAttempt {
         return outcome(existing.get());
     }
 
-    private BackupOutcome writeLocked(BackupLock lock, List<IndexEntry> index)
+    private BackupOutcome writeLocked(BackupLock lock, List<WriterIndexEntry> index)
             throws IOException, BackupConflictException {
         try (BaseCache bases = new BaseCache(false)) {
             repository.index().add(context.writer(), lock.sequence(), request.id());
             AttemptContext attempt = new AttemptContext(
                     context, request, repository, lock, snapshots, bases, new BackupSize(control), control);
-            BackupSeries series = new BackupSeries(attempt, index, isOfUnknownJob);
-            FinalCheck check = new FinalCheck(attempt);
+            IncrementalBackupSteps series = new IncrementalBackupSteps(attempt, index, isOfUnknownJob);
+            PreCommitFileCheck check = new PreCommitFileCheck(attempt);
             List<ManifestTable> tables;
             do { // A second time only in a new series, which has no backup that could be damaged.
                 series.join();
@@ -229,13 +229,14 @@ public final class BackupAttempt {
     }
 
     /** Returns the index of the writer, unless the guard refuses. */
-    private List<IndexEntry> admit() throws IOException, BackupConflictException {
+    private List<WriterIndexEntry> admit() throws IOException, BackupConflictException {
         if (guard.isEmpty() || repository.files().recipients().encrypt()) {
             return repository.index().entries(context.writer());
         }
         List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
-        Answer<List<IndexEntry>> index = new Answer<>(() -> repository.index().entries(context.writer()));
-        Answer<Optional<LockRecord>> lock = new Answer<>(this::ownLock);
+        ParallelResult<List<WriterIndexEntry>> index =
+                new ParallelResult<>(() -> repository.index().entries(context.writer()));
+        ParallelResult<Optional<LockRecord>> lock = new ParallelResult<>(this::ownLock);
         repository.requests().all(index, lock);
         Optional<String> refusal = guard.get().refusal(request, repository, members, index.get(), lock.get());
         if (refusal.isPresent()) {
@@ -274,7 +275,7 @@ public final class BackupAttempt {
                     inRequestedOrder(decided.tables()),
                     snapshots.warnings(),
                     repository.lockedUntil(decided),
-                    Increment.of(decided));
+                    IncrementalSummary.of(decided));
         }
         throw conflict(describe(decided));
     }
@@ -294,7 +295,7 @@ public final class BackupAttempt {
         if (decided.status() == ManifestStatus.COMPLETED) { // The pieces of a failed table may fill the store.
             decided.series().ifPresent(left::remove); // The collection after the backup sweeps that one.
         }
-        BackupSeries.sweep(context, repository, left);
+        IncrementalBackupSteps.sweep(context, repository, left);
     }
 
     private BackupConflictException conflict(String owner) {

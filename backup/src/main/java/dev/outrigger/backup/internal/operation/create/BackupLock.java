@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.operation.create.LockSchedule.Progress;
+import dev.outrigger.backup.internal.operation.create.LockWriteSchedule.Progress;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *
  * <p>The lock names every file before the file is written, itself or through the metadata of its table. After a crash
  * it tells which files to remove. One write names the files of all tables that are still to be written, and complete
- * tables are recorded as the {@link LockSchedule} says. Once the series is set, it is safe for use by many threads.
+ * tables are recorded as the {@link LockWriteSchedule} says. Once the series is set, it is safe for use by many threads.
  *
  * <p>If a table needs new names, the same write reserves spare names for the later tables, since a member that fails
  * for one table usually fails for the next.
@@ -46,7 +46,7 @@ final class BackupLock {
     private final BackupContext context;
     private final JobControl control;
 
-    private final LockSchedule schedule;
+    private final LockWriteSchedule schedule;
     private final ReservedNames reserved;
     private final boolean isNew;
 

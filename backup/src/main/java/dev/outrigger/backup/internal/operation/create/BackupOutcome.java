@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -24,7 +24,7 @@ public record BackupOutcome(
         List<ManifestTable> tables,
         List<BackupWarning> warnings,
         Optional<Instant> lockedUntil,
-        Optional<Increment> increment) {
+        Optional<IncrementalSummary> increment) {
 
     /** Says why there is no backup, if the status is {@code failed}. */
     public String failure() {

@@ -6,13 +6,13 @@ import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.DetachedSnapshot;
-import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpace;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.log.Log;
@@ -40,11 +40,11 @@ public final class BackupSnapshots implements AutoCloseable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final SnapshotSpace.Share space;
+    private final SnapshotSpaceLimit.Share space;
     private final Map<TableName, OpenTable> open = new HashMap<>();
     private final Map<TableName, ManifestTable> completed = new LinkedHashMap<>();
     private final WrittenObjects writtenObjects = new WrittenObjects();
-    private final LockSchedule lockSchedule = new LockSchedule();
+    private final LockWriteSchedule lockSchedule = new LockWriteSchedule();
     private final ReservedNames reservedNames = new ReservedNames();
     private final Set<BackupWarning> warnings = new LinkedHashSet<>();
 
@@ -78,14 +78,14 @@ public final class BackupSnapshots implements AutoCloseable {
 
     /** Creates the snapshots of a backup that has the disk to itself. */
     public BackupSnapshots() {
-        this(SnapshotSpace.unlimited());
+        this(SnapshotSpaceLimit.unlimited());
     }
 
-    public BackupSnapshots(SnapshotSpace.Share space) {
+    public BackupSnapshots(SnapshotSpaceLimit.Share space) {
         this.space = space;
     }
 
-    public SnapshotSpace.Share space() {
+    public SnapshotSpaceLimit.Share space() {
         return space;
     }
 
@@ -103,7 +103,7 @@ public final class BackupSnapshots implements AutoCloseable {
         return writtenObjects;
     }
 
-    LockSchedule lockSchedule() {
+    LockWriteSchedule lockSchedule() {
         return lockSchedule;
     }
 
@@ -147,7 +147,8 @@ public final class BackupSnapshots implements AutoCloseable {
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Map<TableName, TableSnapshot> taken;
         try {
-            taken = JobPauses.callHost(context.source(), () -> context.source().snapshots(tables));
+            taken = HostPauseRecorder.callHost(
+                    context.source(), () -> context.source().snapshots(tables));
         } catch (OutOfMemoryError e) {
             throw e; // The next attempt can take them together.
         } catch (Exception | Error e) {
@@ -187,8 +188,8 @@ public final class BackupSnapshots implements AutoCloseable {
         if (!open.containsKey(table)) {
             space.awaitRoom();
             Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-            Optional<TableSnapshot> snapshot =
-                    JobPauses.callHost(context.source(), () -> context.source().snapshot(table));
+            Optional<TableSnapshot> snapshot = HostPauseRecorder.callHost(
+                    context.source(), () -> context.source().snapshot(table));
             if (snapshot.isPresent()) {
                 add(table, snapshot.get(), now, context.parallelShards());
             }

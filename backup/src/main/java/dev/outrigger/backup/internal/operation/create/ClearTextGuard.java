@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
@@ -36,8 +36,8 @@ public final class ClearTextGuard {
             return true;
         }
 
-        /** Returns an encrypted backup that the replacement note names, before the first backup at a location. */
-        Optional<BackupReference> encryptedInNote(Location location) throws IOException;
+        /** Returns an encrypted backup that the replacement notice names, before the first backup at a location. */
+        Optional<BackupReference> encryptedInNotice(Location location) throws IOException;
 
         /** Returns the backup that this node has restored last, unless it has made a backup since. */
         Optional<BackupReference> restored();
@@ -68,7 +68,7 @@ public final class ClearTextGuard {
             BackupRequest request,
             BackupRepository repository,
             List<MemberEncryption> members,
-            List<IndexEntry> index,
+            List<WriterIndexEntry> index,
             Optional<LockRecord> lock)
             throws IOException {
         if (refusalOfAll.isPresent()) {
@@ -86,7 +86,7 @@ public final class ClearTextGuard {
             BackupRequest request,
             BackupRepository repository,
             List<MemberEncryption> members,
-            List<IndexEntry> index,
+            List<WriterIndexEntry> index,
             Optional<LockRecord> lock)
             throws IOException {
         for (MemberEncryption other : members) {
@@ -134,7 +134,7 @@ public final class ClearTextGuard {
 
     private Optional<String> encryptedPredecessor(BackupRepository repository, List<MemberEncryption> members)
             throws IOException {
-        Optional<BackupReference> noted = predecessors.encryptedInNote(repository.location());
+        Optional<BackupReference> noted = predecessors.encryptedInNotice(repository.location());
         if (noted.isPresent()) {
             return Optional.of("this node may replace the one that made the encrypted backup " + noted.get());
         }

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.operation.create.BackupSnapshots.OpenTable;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.ShardThreads;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -46,7 +46,7 @@ public final class RunningTables implements AutoCloseable {
         final TableName name;
         final long bytes;
         private final int shards;
-        private final LocalTable table;
+        private final LocalSnapshotWriter table;
         private final Subtask<ManifestTable> task = new Subtask<>(this::write);
         private volatile boolean hasEnded;
 
@@ -54,7 +54,7 @@ public final class RunningTables implements AutoCloseable {
             this.name = open.files().name();
             this.bytes = open.files().tarBytes();
             this.shards = Math.max(1, open.files().shards().size());
-            this.table = new LocalTable(attempt, shared, open);
+            this.table = new LocalSnapshotWriter(attempt, shared, open);
         }
 
         private ManifestTable write() throws Exception {
@@ -142,7 +142,7 @@ public final class RunningTables implements AutoCloseable {
             if (mayGoOn.getAsBoolean()) {
                 break;
             }
-            StoreWatch.current()
+            StoreWaitTracker.current()
                     .scheduler()
                     .ifPresent(scheduler -> scheduler.runUntil(() -> changes.availablePermits() > 0));
             try {

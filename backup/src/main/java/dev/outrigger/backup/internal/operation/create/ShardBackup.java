@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -63,7 +63,7 @@ public final class ShardBackup {
     private final Instant createdAt;
     private final Optional<SeriesBases> bases;
     private final Listener listener;
-    private final TableSkipping skipping;
+    private final TableFileSkipping skipping;
 
     /** Why no further shard is read. */
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -119,7 +119,7 @@ public final class ShardBackup {
         this.createdAt = createdAt;
         this.bases = bases;
         this.listener = listener;
-        this.skipping = new TableSkipping(workers, listener::explained, table, backup, bases.isPresent());
+        this.skipping = new TableFileSkipping(workers, listener::explained, table, backup, bases.isPresent());
     }
 
     static long tarBytes(ListedShard shard) {
@@ -191,8 +191,8 @@ public final class ShardBackup {
                 compression,
                 repository.files().recipients(),
                 new TransferControl(context.throttle(), read.andThen(control::transferred), control::awaitSlot));
-        try (ShardLimits.Permit begun = workers.limits.toBegin(heldBytes(target));
-                ShardLimits.Permit reading = workers.limits.toRead(compression.workers() > 0)) {
+        try (ShardConcurrencyLimits.Permit begun = workers.limits.toBegin(heldBytes(target));
+                ShardConcurrencyLimits.Permit reading = workers.limits.toRead(compression.workers() > 0)) {
             try {
                 acquire(begun);
                 if (bases.isPresent()) {
@@ -207,15 +207,16 @@ public final class ShardBackup {
         }
     }
 
-    private void acquire(ShardLimits.Permit permit) throws InterruptedException, NotRead {
+    private void acquire(ShardConcurrencyLimits.Permit permit) throws InterruptedException, NotRead {
         permit.acquire();
         if (failure.get() != null) {
             throw new NotRead();
         }
     }
 
-    private void writeArchive(ShardArchiveWriter writer, Target target, ShardLimits.Permit reading) throws Exception {
-        ShardSkipping files = skipping(target, Optional.empty());
+    private void writeArchive(ShardArchiveWriter writer, Target target, ShardConcurrencyLimits.Permit reading)
+            throws Exception {
+        ShardFileSkipping files = skipping(target, Optional.empty());
         listener.beforeCreate();
         // Waits before it creates the file, since a file that nobody writes looks like that of a dead process.
         acquire(reading);
@@ -227,16 +228,17 @@ public final class ShardBackup {
         }
     }
 
-    private void writePieces(ShardArchiveWriter writer, Target target, ShardLimits.Permit reading, SeriesBases series)
+    private void writePieces(
+            ShardArchiveWriter writer, Target target, ShardConcurrencyLimits.Permit reading, SeriesBases series)
             throws Exception {
         try (PieceWriter run = new PieceWriter(
                 context,
                 repository.pieces(),
                 workers.pieces,
-                new SeriesFile.Member(series.series(), backup),
+                new SeriesMarkName.Member(series.series(), backup),
                 repository.files().recipients(),
                 control)) {
-            ShardSkipping files = skipping(target, Optional.of(run));
+            ShardFileSkipping files = skipping(target, Optional.of(run));
             PieceWriter.Tar tar = new PieceWriter.Tar() {
                 @Override
                 public ArchiveSummary writeTo(TarSink sink) throws IOException, InterruptedException {
@@ -276,8 +278,8 @@ public final class ShardBackup {
         }
     }
 
-    private ShardSkipping skipping(Target target, Optional<PieceWriter> run) {
-        return new ShardSkipping(
+    private ShardFileSkipping skipping(Target target, Optional<PieceWriter> run) {
+        return new ShardFileSkipping(
                 skipping,
                 target.header().shard().id(),
                 context.pieces().maxPieceBytes(),

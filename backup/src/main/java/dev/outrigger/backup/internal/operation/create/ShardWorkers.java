@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.operation.verify.ResultWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.repository.pieces.PieceWorkers;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -18,8 +18,8 @@ public final class ShardWorkers implements AutoCloseable {
     final BackupContext context;
     final BackupRepository repository;
     final JobControl control;
-    final ShardLimits limits;
-    final ChangedTables changedTables;
+    final ShardConcurrencyLimits limits;
+    final TablesWithChangeRecords changedTables;
 
     /** Also for archives: their parts need the memory that readers would use. */
     final PieceWorkers pieces;
@@ -32,14 +32,15 @@ public final class ShardWorkers implements AutoCloseable {
         this.context = context;
         this.repository = repository;
         this.control = control;
-        this.limits = new ShardLimits(context.parallelShards(), requests);
-        this.changedTables = new ChangedTables(repository.changes(), context.writer());
+        this.limits = new ShardConcurrencyLimits(context.parallelShards(), requests);
+        this.changedTables = new TablesWithChangeRecords(repository.changes(), context.writer());
         this.pieces = new PieceWorkers(context, repository.sendLimits(), requests);
     }
 
     /** Tells whether the job has threads that only wait for the store. */
     boolean overlaps() {
-        return (context.parallelShards() > 0 || StoreWatch.current().scheduler().isPresent())
+        return (context.parallelShards() > 0
+                        || StoreWaitTracker.current().scheduler().isPresent())
                 && repository.requests().limit() > 1;
     }
 

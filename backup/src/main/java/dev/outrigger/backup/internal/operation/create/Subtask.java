@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.concurrent.Waits;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -25,7 +25,7 @@ final class Subtask<T> {
 
     /** Hands the work to another thread. */
     void start(Executor threads) {
-        StoreWatch watch = StoreWatch.current();
+        StoreWaitTracker watch = StoreWaitTracker.current();
         Executor executor =
                 watch.scheduler().<Executor>map(scheduler -> scheduler::start).orElse(threads);
         try {
@@ -40,7 +40,7 @@ final class Subtask<T> {
 
     /** Waits for the end even if interrupted, since the caller releases what the work uses. */
     void await() {
-        StoreWatch.current().scheduler().ifPresent(scheduler -> scheduler.runUntil(task::isDone));
+        StoreWaitTracker.current().scheduler().ifPresent(scheduler -> scheduler.runUntil(task::isDone));
         Waits.uninterruptiblyWhile(() -> !task.isDone(), () -> {
             try {
                 task.get();

@@ -2,26 +2,26 @@ package dev.outrigger.backup.internal.operation.deletion;
 
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
-import dev.outrigger.backup.internal.format.names.RepositoryFile.BackupRecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.BackupRecordName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ListedManifests;
-import dev.outrigger.backup.internal.repository.Records;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
+import dev.outrigger.backup.internal.repository.RecordFiles;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
-import dev.outrigger.backup.internal.repository.series.ListReading;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -98,9 +98,9 @@ public final class BackupDeletion {
             throws IOException {
         List<BackupId> deleted = new ArrayList<>();
         Map<BackupId, BackupMarker> deletions = new LinkedHashMap<>();
-        ListedManifests manifests = repository.listedManifests();
+        ManifestBatchReader manifests = repository.listedManifests();
         manifests.forEachBatch(manifests.list(ids), JobControl.NONE, batch -> {
-            for (ListedManifests.Result read : batch) {
+            for (ManifestBatchReader.Result read : batch) {
                 try {
                     if (read.manifest()
                                     .filter(found -> found.status().isBackup())
@@ -159,9 +159,9 @@ public final class BackupDeletion {
     }
 
     /** Counts the files and pieces that a deletion of a backup would remove. Changes nothing. */
-    public GcResult dryRun(BackupId id, JobControl control) throws IOException {
+    public CleanupResult dryRun(BackupId id, JobControl control) throws IOException {
         BackupRepository unchanged = repository.dryRun();
-        RemovalReport report = new RemovalReport(context, unchanged, control, ListReading.ALWAYS);
+        RemovalReport report = new RemovalReport(context, unchanged, control, SweepReadPolicy.ALWAYS);
         Optional<Manifest> manifest;
         try {
             manifest = repository.manifests().readOrMalformed(id);
@@ -190,7 +190,7 @@ public final class BackupDeletion {
 
     /** Replaces the manifest of a backup of which it is decided that it is deleted. */
     void complete(BackupId id, BackupMarker decided) throws IOException {
-        Deletion deletion = new Deletion(
+        TombstoneDetails deletion = new TombstoneDetails(
                 context.clock().instant().truncatedTo(ChronoUnit.SECONDS), decided.node(), decided.deletedBy());
         BackupCommit commit = repository.commitOf(id, context);
         try {
@@ -214,7 +214,7 @@ public final class BackupDeletion {
      * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped; the next call continues
      * @throws IOException if the store fails; the next call continues
      */
-    public GcResult finish(BackupId id, JobControl control) throws IOException {
+    public CleanupResult finish(BackupId id, JobControl control) throws IOException {
         return finish(List.of(id), Optional.empty(), control);
     }
 
@@ -223,8 +223,8 @@ public final class BackupDeletion {
      *
      * @param series is swept even if none of them is in it
      */
-    public GcResult finish(List<BackupId> ids, Optional<SeriesId> series, JobControl control) throws IOException {
-        return finish(ids, series, ListReading.ALWAYS, control);
+    public CleanupResult finish(List<BackupId> ids, Optional<SeriesId> series, JobControl control) throws IOException {
+        return finish(ids, series, SweepReadPolicy.ALWAYS, control);
     }
 
     /**
@@ -232,13 +232,14 @@ public final class BackupDeletion {
      *
      * @param reading tells where single pieces are removed now
      */
-    public GcResult finish(List<BackupId> ids, Optional<SeriesId> series, ListReading reading, JobControl control)
+    public CleanupResult finish(
+            List<BackupId> ids, Optional<SeriesId> series, SweepReadPolicy reading, JobControl control)
             throws IOException {
         RemovalReport report = new RemovalReport(context, repository, control, reading);
         series.ifPresent(report::alsoSweep);
-        ListedManifests manifests = repository.listedManifests();
+        ManifestBatchReader manifests = repository.listedManifests();
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
-            Map<BackupId, Optional<Deletion>> withoutFiles = new LinkedHashMap<>();
+            Map<BackupId, Optional<TombstoneDetails>> withoutFiles = new LinkedHashMap<>();
             List<BackupId> next = ids.subList(from, Math.min(ids.size(), from + MAX_AT_ONCE));
             manifests.forEachBatch(
                     manifests.list(next),
@@ -253,7 +254,7 @@ public final class BackupDeletion {
 
     /** Returns the tombstones of the backups that are deleted, and whose files are removed now. */
     private static List<Manifest> removeFiles(
-            List<ListedManifests.Result> batch, JobControl control, RemovalReport report) throws IOException {
+            List<ManifestBatchReader.Result> batch, JobControl control, RemovalReport report) throws IOException {
         List<Manifest> tombstones = batch.stream()
                 .flatMap(read -> report.readable(read).stream())
                 .filter(manifest -> manifest.status() == ManifestStatus.DELETING)
@@ -270,8 +271,8 @@ public final class BackupDeletion {
     }
 
     /** Removes the verification results and markers of deleted backups without files, and then the lists of their files. */
-    void finish(Map<BackupId, Optional<Deletion>> withoutFiles, RemovalReport report) throws IOException {
-        Records records = repository.records();
+    void finish(Map<BackupId, Optional<TombstoneDetails>> withoutFiles, RemovalReport report) throws IOException {
+        RecordFiles records = repository.records();
         Map<BackupId, List<BackupRecordName>> names =
                 records.list(BackupRecordName.class, Set.copyOf(withoutFiles.keySet())).stream()
                         .collect(Collectors.groupingBy(BackupRecordName::id));

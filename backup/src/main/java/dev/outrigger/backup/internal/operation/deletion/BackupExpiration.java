@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.operation.deletion;
 
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.RepositoryFile.ManifestName;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -12,9 +12,9 @@ import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
-import dev.outrigger.backup.internal.repository.retention.KeepSettings;
-import dev.outrigger.backup.internal.repository.retention.KnownSummaries;
+import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
@@ -52,18 +52,18 @@ public final class BackupExpiration {
     private final BackupRepository repository;
     private final JobControl control;
     private final BackupTotals remaining = new BackupTotals();
-    private final KnownSummaries remembered;
-    private Optional<SeriesFile.Member> newestMember = Optional.empty();
+    private final BackupSummaryCache remembered;
+    private Optional<SeriesMarkName.Member> newestMember = Optional.empty();
     private Optional<String> skipped = Optional.empty();
     private boolean foundForeign;
 
     public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
-        this(context, repository, control, new KnownSummaries());
+        this(context, repository, control, new BackupSummaryCache());
     }
 
     /** @param remembered saves the reading of manifests as long as the rule deletes nothing */
     public BackupExpiration(
-            BackupContext context, BackupRepository repository, JobControl control, KnownSummaries remembered) {
+            BackupContext context, BackupRepository repository, JobControl control, BackupSummaryCache remembered) {
         this.remembered = remembered;
         this.context = context;
         this.repository = repository;
@@ -71,7 +71,7 @@ public final class BackupExpiration {
     }
 
     /**
-     * Deletes expired backups. Their files stay until the next garbage collection.
+     * Deletes expired backups. Their files stay until the next cleanup.
      *
      * @param rule of the location, if it has one
      * @return the backups that were deleted
@@ -83,7 +83,7 @@ public final class BackupExpiration {
     }
 
     /** Records an operator's settings at the location, and then does the same with the rule that they and the recorded ones make. */
-    public List<BackupId> run(KeepSettings settings) throws IOException {
+    public List<BackupId> run(ForgottenSettingGuard settings) throws IOException {
         try {
             settings.record(repository, context.writer());
         } catch (UnreadableKeepRecordException e) {
@@ -147,7 +147,7 @@ public final class BackupExpiration {
     }
 
     /** Returns the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
-    public Optional<SeriesFile.Member> newestMember() {
+    public Optional<SeriesMarkName.Member> newestMember() {
         return newestMember;
     }
 
@@ -167,7 +167,7 @@ public final class BackupExpiration {
     }
 
     /**
-     * Deletes the backups that an operator selects. Their files stay until the next garbage collection. The log of the job tells which stay
+     * Deletes the backups that an operator selects. Their files stay until the next cleanup. The log of the job tells which stay
      * because they have the last copy of a table or are being restored.
      *
      * @return the backups that were deleted
@@ -216,10 +216,10 @@ public final class BackupExpiration {
     /** Removes deleted backups from the index, which their writer does not do any more. The last one stays, in case the writer returns. */
     private void removeEntries(WriterName writer, List<WriterBackup> newestFirst, Set<BackupId> deleted)
             throws IOException {
-        List<IndexEntry> entries = newestFirst.stream()
+        List<WriterIndexEntry> entries = newestFirst.stream()
                 .skip(1)
                 .filter(backup -> deleted.contains(backup.id()))
-                .map(backup -> new IndexEntry(writer.encoded(), backup.sequence(), backup.id()))
+                .map(backup -> new WriterIndexEntry(writer.encoded(), backup.sequence(), backup.id()))
                 .toList();
         repository.requests().forEach(entries, repository.index()::remove);
     }

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.log.Log;
@@ -18,20 +18,20 @@ final class DeletionLog {
         this.repository = repository;
     }
 
-    void deleted(BackupId id, Deletion deletion) {
+    void deleted(BackupId id, TombstoneDetails deletion) {
         log("Backup {} at {} was deleted {}", id, deletion.describe());
     }
 
     void aborted(Manifest tombstone) {
-        log("Backup {} at {} {}", tombstone.id(), Deletion.describe(tombstone));
+        log("Backup {} at {} {}", tombstone.id(), TombstoneDetails.describe(tombstone));
     }
 
     /** Repeats the reason, since the process that wrote the tombstone may have died before it could log that. */
-    void finished(BackupId id, Optional<Deletion> deletion) {
+    void finished(BackupId id, Optional<TombstoneDetails> deletion) {
         log(
                 "Finished the deletion of backup {} at {}, which was deleted {}",
                 id,
-                deletion.map(Deletion::describe).orElse("earlier; the reason was not recorded"));
+                deletion.map(TombstoneDetails::describe).orElse("earlier; the reason was not recorded"));
     }
 
     private void log(String format, BackupId id, String words) {

@@ -93,8 +93,9 @@ final class LastCopyCheck {
 
     /** Counts only copies that nobody deletes at the same time. */
     private void require(WriterBackup backup, List<WriterBackup> backups) throws IOException, RejectedRequestException {
-        if (backup.soundCopy().isPresent()) { // No other copy is as good.
-            throw lastCopy(backup.id(), backup.soundCopy().get().reason(), "Find out first which content is right");
+        if (backup.copyBeforeChange().isPresent()) { // No other copy is as good.
+            throw lastCopy(
+                    backup.id(), backup.copyBeforeChange().get().reason(), "Find out first which content is right");
         }
         Iterator<WriterBackup> others = backups.stream()
                 .filter(other -> !other.id().equals(backup.id()))

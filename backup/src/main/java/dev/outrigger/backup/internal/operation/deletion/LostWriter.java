@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.series.IdleWriter;
+import dev.outrigger.backup.internal.repository.series.IdleWriterCheck;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,14 +24,14 @@ record LostWriter(String evidence, String remedy) {
      * @return empty if the writer is at work, or is a job of this node
      */
     static Optional<LostWriter> find(
-            BackupContext context, BackupRepository repository, Function<String, WriterState> jobs, StoredLock lock)
+            BackupContext context, BackupRepository repository, Function<String, LockOwnerState> jobs, StoredLock lock)
             throws IOException {
-        IdleWriter idle = new IdleWriter(repository, lock.id());
+        IdleWriterCheck idle = new IdleWriterCheck(repository, lock.id());
         String abort = "send " + idle.abortRequest(context);
         Optional<LockRecord> owner = lock.lock();
         if (owner.isPresent() && owner.get().nodeId().equals(context.nodeId())) {
             String job = owner.get().jobId();
-            return jobs.apply(job) == WriterState.UNKNOWN
+            return jobs.apply(job) == LockOwnerState.UNKNOWN
                     ? Optional.of(new LostWriter(
                             "It was begun by job " + job + ", which this node does not have",
                             "Unless another process with the node id " + context.nodeId() + " is writing it, " + abort))

@@ -6,11 +6,11 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
-import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.series.ListReading;
-import dev.outrigger.backup.internal.repository.series.Sweep;
+import dev.outrigger.backup.internal.repository.series.PieceSweep;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects what a deletion or a garbage collection has done. Used by one thread. */
+/** Collects what a deletion or a cleanup has done. Used by one thread. */
 final class RemovalReport {
 
     private final JobControl control;
     private final FileRemoval files;
-    private final Sweep sweep;
+    private final PieceSweep sweep;
 
     private final List<BackupId> deleted = new ArrayList<>();
     private final List<BackupId> givenUp = new ArrayList<>();
@@ -36,8 +36,8 @@ final class RemovalReport {
     private final boolean isDryRun;
     private boolean sweepsAll;
 
-    RemovalReport(BackupContext context, BackupRepository repository, JobControl control, ListReading reading) {
-        this.sweep = new Sweep(context, repository, control, reading);
+    RemovalReport(BackupContext context, BackupRepository repository, JobControl control, SweepReadPolicy reading) {
+        this.sweep = new PieceSweep(context, repository, control, reading);
         this.control = control;
         this.isDryRun = repository.isDryRun();
         this.files = repository.removal(control);
@@ -82,7 +82,7 @@ final class RemovalReport {
     }
 
     /** Returns the manifest or tombstone that was read. If it is unreadable, records that the files of its backup stay. */
-    Optional<Manifest> readable(ListedManifests.Result read) {
+    Optional<Manifest> readable(ManifestBatchReader.Result read) {
         read.refusal().ifPresent(refusal -> leftAlone(read.id(), refusal));
         return read.manifest();
     }
@@ -115,9 +115,9 @@ final class RemovalReport {
     }
 
     /** Removes the pieces that the deleted backups do not need any more, and returns what was done. */
-    GcResult finish(long orphans) throws IOException {
+    CleanupResult finish(long orphans) throws IOException {
         sweep();
-        return new GcResult(
+        return new CleanupResult(
                 deleted,
                 givenUp,
                 leftAlone,

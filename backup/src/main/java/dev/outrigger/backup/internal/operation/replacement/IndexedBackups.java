@@ -4,11 +4,11 @@ import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
@@ -34,13 +34,13 @@ final class IndexedBackups {
     private final WriterName writer;
 
     /** Empty for a tombstone. */
-    private final Map<IndexEntry, Optional<BackupEntry>> known = new ConcurrentHashMap<>();
+    private final Map<WriterIndexEntry, Optional<BackupEntry>> known = new ConcurrentHashMap<>();
 
     /** One instance of each list: a thousand backups of a thousand tables would need a million names. */
     private final Map<List<TableName>, List<TableName>> tableLists = new ConcurrentHashMap<>();
 
-    private final Set<IndexEntry> unreadable = ConcurrentHashMap.newKeySet();
-    private List<IndexEntry> index = List.of();
+    private final Set<WriterIndexEntry> unreadable = ConcurrentHashMap.newKeySet();
+    private List<WriterIndexEntry> index = List.of();
     private boolean hasRead;
 
     IndexedBackups(WriterName writer) {
@@ -54,14 +54,14 @@ final class IndexedBackups {
         unreadable.clear();
         tableLists.clear();
         backups().forEach(backup -> tableLists.putIfAbsent(backup.tables(), backup.tables()));
-        List<IndexEntry> unknown =
+        List<WriterIndexEntry> unknown =
                 index.stream().filter(entry -> !known.containsKey(entry)).toList();
-        ListedManifests manifests = repository.listedManifests();
+        ManifestBatchReader manifests = repository.listedManifests();
         // Before each backup, only the previous one is new. That is not worth a listing.
-        Function<BackupId, ListedManifests.Entry> listed = manifests.listById(
+        Function<BackupId, ManifestBatchReader.Entry> listed = manifests.listById(
                 unknown.size() == 1 && hasRead
                         ? List.of()
-                        : unknown.stream().map(IndexEntry::id).toList());
+                        : unknown.stream().map(WriterIndexEntry::id).toList());
         manifests.map(unknown, entry -> listed.apply(entry.id()), entry -> {
             read(repository, entry, listed.apply(entry.id()));
             return entry;
@@ -74,7 +74,8 @@ final class IndexedBackups {
         return known.values().stream().flatMap(Optional::stream);
     }
 
-    private void read(BackupRepository repository, IndexEntry entry, ListedManifests.Entry listed) throws IOException {
+    private void read(BackupRepository repository, WriterIndexEntry entry, ManifestBatchReader.Entry listed)
+            throws IOException {
         try {
             Optional<Manifest> manifest = repository.listedManifests().readOrMalformed(listed);
             if (manifest.isPresent()) {
@@ -103,7 +104,7 @@ final class IndexedBackups {
     }
 
     /** Returns the entries whose manifest could not be read last time, the oldest first. */
-    List<IndexEntry> unreadable() {
+    List<WriterIndexEntry> unreadable() {
         return index.stream().filter(unreadable::contains).toList();
     }
 

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.internal.format.manifest.Stamp;
-import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
-import dev.outrigger.backup.internal.repository.context.Ownership.Standing;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership.Standing;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /**
  * The backups that the present data of a node has made or adopted, at all locations. Immutable.
  *
- * <p>It is a version vector: for each process, it has the highest {@linkplain Stamp#number number} that belongs to the data. So it does not
+ * <p>It is a version vector: for each process, it has the highest {@linkplain LineageStamp#number number} that belongs to the data. So it does not
  * grow with each backup, a deletion need not change it, and the members of a cluster can merge theirs in any order.
  *
  * @param unstampedFrom backups without a stamp belong to the data if they are not older than this
@@ -64,12 +64,12 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
         return new Lineage(Map.of(), unstampedFrom);
     }
 
-    Standing standing(Optional<Stamp> stamped, Instant time, boolean hasNotice) {
+    Standing standing(Optional<LineageStamp> stamped, Instant time, boolean hasNotice) {
         Standing earlier = hasNotice ? Standing.FROZEN : Standing.OWN;
         if (stamped.isEmpty()) {
             return time.isBefore(unstampedFrom) ? Standing.FOREIGN : earlier;
         }
-        Stamp stamp = stamped.get();
+        LineageStamp stamp = stamped.get();
         Numbers known = processes.getOrDefault(stamp.process(), Numbers.NONE);
         if (stamp.number() <= known.settled()) {
             return earlier;
@@ -88,7 +88,7 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
         return processes.getOrDefault(process, Numbers.NONE).made() + 1;
     }
 
-    Lineage withMade(Stamp stamp, Instant now) {
+    Lineage withMade(LineageStamp stamp, Instant now) {
         Instant latest = Collections.max(List.of(now, lastSeen(processes))); // The clock may have been set back.
         return merge(new Lineage(Map.of(stamp.process(), new Numbers(stamp.number(), 0, 0, latest)), unstampedFrom));
     }

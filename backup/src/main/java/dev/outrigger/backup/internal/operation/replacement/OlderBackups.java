@@ -50,7 +50,7 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
 
     /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
     static OlderBackups find(
-            ReplacementSearch.Catalog catalog, BackupRepository repository, BackupContext context, PresentData data)
+            ReplacementSearch.Catalog catalog, BackupRepository repository, BackupContext context, LineageTracker data)
             throws IOException, RejectedRequestException {
         Map<Series, BackupEntry> best = new HashMap<>();
         Map<Series, BackupEntry> widest = new HashMap<>();

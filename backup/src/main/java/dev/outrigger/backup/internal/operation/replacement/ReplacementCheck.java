@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.WatchedCheck;
+import dev.outrigger.health.internal.NotifyingCheck;
 import java.util.List;
 
 /**
  * The check {@code backup-replacement}: fails while the note names backups of the node's own writer. Those of other writers do not count,
  * since nodes may share a location. Safe for use by many threads, and never blocks.
  */
-public final class ReplacementCheck implements WatchedCheck {
+public final class ReplacementCheck implements NotifyingCheck {
 
     public static final String NAME = "backup-replacement";
 
@@ -34,7 +34,7 @@ public final class ReplacementCheck implements WatchedCheck {
 
     /** Called when the note may have changed. */
     public synchronized void update() {
-        boolean fails = search.note().flatMap(ReplacementNote::own).isPresent();
+        boolean fails = search.note().flatMap(ReplacementNotice::own).isPresent();
         if (fails != failed) {
             failed = fails;
             onChange.run();

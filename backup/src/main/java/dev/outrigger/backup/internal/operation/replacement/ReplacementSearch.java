@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -42,8 +42,8 @@ public final class ReplacementSearch {
     /** How long a backup waits for the first search at other locations than its own. */
     private static final Duration FIRST_SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Replacement replacement;
-    private final PresentData data;
+    private final ReplacementService replacement;
+    private final LineageTracker data;
     private final Catalog catalog;
     private final BackupContext context;
     private final Repositories repositories;
@@ -60,7 +60,7 @@ public final class ReplacementSearch {
 
     /** Starts nothing. */
     public ReplacementSearch(
-            Replacement replacement, BackupContext context, Repositories repositories, Catalog catalog) {
+            ReplacementService replacement, BackupContext context, Repositories repositories, Catalog catalog) {
         this.data = replacement.data();
         this.catalog = catalog;
         this.replacement = replacement;
@@ -70,18 +70,18 @@ public final class ReplacementSearch {
     }
 
     /** Returns the note as far as the locations were searched. */
-    public Optional<ReplacementNote> note() {
+    public Optional<ReplacementNotice> note() {
         List<OlderBackups> listed = searches.stream()
                 .filter(search -> search.state().isPresent())
                 .flatMap(search -> search.found.stream())
                 .toList();
-        return ReplacementNote.of(data, replacement.toRestore(), listed, context);
+        return ReplacementNotice.of(data, replacement.toRestore(), listed, context);
     }
 
     /** Logs the note if it is new, or has another cause. */
-    public void logNote() {
-        Optional<ReplacementNote> note = note();
-        Optional<Doubt> cause = note.map(ReplacementNote::doubt);
+    public void logNotice() {
+        Optional<ReplacementNotice> note = note();
+        Optional<Doubt> cause = note.map(ReplacementNotice::doubt);
         if (!logged.getAndSet(cause).equals(cause)) {
             note.ifPresent(shown -> shown.headline()
                     .ifPresentOrElse(
@@ -105,7 +105,7 @@ public final class ReplacementSearch {
      *
      * @throws IOException if the location of the backup cannot be searched now
      */
-    public Optional<ReplacementNote> noteBeforeBackup(Location target) throws IOException {
+    public Optional<ReplacementNotice> noteBeforeBackup(Location target) throws IOException {
         startIfDue();
         BackgroundCall.join(calls(this::lacksResult), FIRST_SEARCH_TIMEOUT);
         for (Search search : searches) {
@@ -133,7 +133,7 @@ public final class ReplacementSearch {
     public synchronized void startIfDue() {
         for (Search search : searches) {
             if (!search.call.isClosed()
-                    && (search.hasNote() || replacement.cluster().isDue() || search.isListingDue())
+                    && (search.hasNotice() || replacement.cluster().isDue() || search.isListingDue())
                     && !search.call.isRunning()
                     && now() - search.call.latest() >= 0) {
                 search.call.tryStart(search::run);
@@ -182,13 +182,13 @@ public final class ReplacementSearch {
                     .filter(state -> !state.clear().contains(location) || (found.isEmpty() && !state.backedUp()));
         }
 
-        private boolean hasNote() {
-            return state().isPresent() || data.record().sighting(location).isPresent();
+        private boolean hasNotice() {
+            return state().isPresent() || data.record().noticeCause(location).isPresent();
         }
 
         private boolean isListingDue() {
             return data.record().adoption(location).isPresent()
-                    || now() - listedAt >= Math.max(pause, (hasNote() ? REFRESH : QUIET).toNanos());
+                    || now() - listedAt >= Math.max(pause, (hasNotice() ? REFRESH : QUIET).toNanos());
         }
 
         private long run() {
@@ -245,15 +245,16 @@ public final class ReplacementSearch {
 
         private void listAll(BackupRepository repository) throws IOException, RejectedRequestException {
             OlderBackups older = OlderBackups.find(catalog, repository, context, data);
-            if (older.own().isPresent() && data.record().sighting(location).isEmpty()) {
+            if (older.own().isPresent() && data.record().noticeCause(location).isEmpty()) {
                 BackupEntry own = older.own().get();
-                data.change(next -> next.sightings.putIfAbsent(
+                data.change(next -> next.noticeCauses.putIfAbsent(
                         location,
-                        new Sighting(location, own.id(), own.time(), true, NeededTables.NONE, Optional.empty())));
+                        new NoticeCause(location, own.id(), own.time(), true, NeededTables.NONE, Optional.empty())));
                 replacement.review(repository, false);
             }
             found = Optional.of(older);
-            boolean isClear = older.isNone() && data.record().sighting(location).isEmpty();
+            boolean isClear =
+                    older.isNone() && data.record().noticeCause(location).isEmpty();
             data.newData()
                     .update(state ->
                             state.withClear(location, isClear && state.held().contains(location)));

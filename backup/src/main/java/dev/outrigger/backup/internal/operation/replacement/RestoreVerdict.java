@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.internal.format.manifest.Stamp;
-import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -33,16 +33,16 @@ record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> 
     static RestoreVerdict of(
             BackupRepository repository,
             WriterName own,
-            Map<Recovery, BackupEntry> restored,
+            Map<RecordedRestore, BackupEntry> restored,
             Predicate<BackupEntry> isLost,
-            DataRecord record)
+            LineageState record)
             throws IOException {
-        Set<TableName> elsewhere =
-                record.restoredTables(each -> each.status() == Recovery.Status.REAL && !restored.containsKey(each));
+        Set<TableName> elsewhere = record.restoredTables(
+                each -> each.status() == RecordedRestore.Status.REAL && !restored.containsKey(each));
         boolean isComplete = false;
         boolean isReplaced = false;
         List<BackupEntry> real = List.of();
-        for (Map.Entry<Recovery, BackupEntry> each : restored.entrySet()) {
+        for (Map.Entry<RecordedRestore, BackupEntry> each : restored.entrySet()) {
             // A backup of the first release names no writer, so nothing tells what else its node had.
             isReplaced |= each.getValue().writer().isEmpty()
                     && each.getKey().tables().containsAll(each.getValue().tables());
@@ -65,7 +65,7 @@ record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> 
             Predicate<BackupEntry> shown = counts.and(backup -> backup.sequence() <= last);
             List<BackupEntry> all = new ArrayList<>(new IndexedBackups(writer).read(repository));
             all.addAll(sources);
-            LostBackups lost = LostBackups.read(repository, writer, all);
+            LostNodeBackups lost = LostNodeBackups.read(repository, writer, all);
 
             Set<TableName> needed = lost.needed(shown).tables();
             if (writer.equals(own)) {
@@ -90,10 +90,11 @@ record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> 
 
     /** A requested backup without a stamp does not tell. */
     static boolean mayHaveAllTables(BackupEntry backup) {
-        return backup.stamp().map(Stamp::ofAllTables).orElse(true);
+        return backup.stamp().map(LineageStamp::ofAllTables).orElse(true);
     }
 
-    private static Set<TableName> tablesFrom(Map<Recovery, BackupEntry> restored, Predicate<BackupEntry> backups) {
+    private static Set<TableName> tablesFrom(
+            Map<RecordedRestore, BackupEntry> restored, Predicate<BackupEntry> backups) {
         return restored.entrySet().stream()
                 .filter(each -> backups.test(each.getValue()))
                 .flatMap(each -> each.getKey().tables().stream())

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
-import dev.outrigger.backup.internal.repository.context.Safeguards;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
+import dev.outrigger.backup.internal.repository.context.JobRestrictions;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonFormatException;
@@ -40,9 +40,9 @@ public final class RestoreWait {
     private final ReadinessGate gate = ReadinessGate.opened("backup-wait-for-restore");
 
     private final Path file;
-    private final Replacement replacement;
+    private final ReplacementService replacement;
     private final ReplacementSearch search;
-    private final Safeguards safeguards;
+    private final JobRestrictions safeguards;
 
     /** Whether all locations were found to have no backups of the own writer. Guarded by this. */
     private boolean searched;
@@ -50,7 +50,8 @@ public final class RestoreWait {
     /** Why the gate is closed. Guarded by this. */
     private Optional<String> reason = Optional.empty();
 
-    private RestoreWait(Path file, Replacement replacement, ReplacementSearch search, Safeguards safeguards) {
+    private RestoreWait(
+            Path file, ReplacementService replacement, ReplacementSearch search, JobRestrictions safeguards) {
         this.file = file;
         this.replacement = replacement;
         this.search = search;
@@ -60,7 +61,7 @@ public final class RestoreWait {
 
     /** Begins the wait, unless it has ended. */
     public static RestoreWait open(
-            Path directory, Replacement replacement, ReplacementSearch search, Safeguards safeguards) {
+            Path directory, ReplacementService replacement, ReplacementSearch search, JobRestrictions safeguards) {
         RestoreWait wait = new RestoreWait(directory.resolve(NAME), replacement, search, safeguards);
         wait.update();
         return wait;
@@ -94,7 +95,7 @@ public final class RestoreWait {
     private Optional<String> whyWait(Instant since) {
         // Before the note, since a search publishes its note before its end.
         List<String> unsearched = search.unsearched();
-        Optional<ReplacementNote> note = search.note().filter(found -> found.doubt() == Doubt.NEW_DATA);
+        Optional<ReplacementNotice> note = search.note().filter(found -> found.doubt() == Doubt.NEW_DATA);
         if (note.isPresent()) {
             record(false, since);
             return Optional.of(Sentences.join(note.get().cause(), note.get().remedy()));

@@ -30,8 +30,8 @@ public final class SharedLineage {
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_ATTEMPTS = 10;
 
-    private final PresentData data;
-    private final OtherMembers members;
+    private final LineageTracker data;
+    private final NewClusterQuery members;
     private final Optional<PlanStore> plans;
     private volatile boolean isDue;
 
@@ -55,7 +55,7 @@ public final class SharedLineage {
     }
 
     /** @param plans empty for a single node */
-    public SharedLineage(PresentData data, OtherMembers members, Optional<PlanStore> plans) {
+    public SharedLineage(LineageTracker data, NewClusterQuery members, Optional<PlanStore> plans) {
         this.data = data;
         this.members = members;
         this.plans = plans;
@@ -89,7 +89,7 @@ public final class SharedLineage {
         if (before.isEmpty()) {
             return true;
         }
-        OtherMembers.Answers answers = members.ask();
+        NewClusterQuery.Answers answers = members.ask();
         data.newData().update(own -> answers.states().stream().reduce(own, ReplacementState::merge));
         since().filter(before.get()::isAfter)
                 .ifPresent(earlier -> data.change(next -> {

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 
 /**

@@ -47,7 +47,7 @@ public final class ToolRestores {
     private volatile ToolRestoreState state;
 
     /** The markers that keep their records until the state is stored. Guarded by this. */
-    private Optional<FoundMarkers> unsaved = Optional.empty();
+    private Optional<ToolRestoreMarkers> unsaved = Optional.empty();
 
     private ToolRestores(Path file, ToolRestoreState state) {
         this.file = file;
@@ -77,7 +77,7 @@ public final class ToolRestores {
      *
      * @param unfinished the ids of the node's own restores and backup jobs that would continue
      */
-    public synchronized void learn(FoundMarkers markers, Set<String> unfinished, Instant now) {
+    public synchronized void learn(ToolRestoreMarkers markers, Set<String> unfinished, Instant now) {
         if (markers.restores().isEmpty()) {
             return;
         }
@@ -141,7 +141,7 @@ public final class ToolRestores {
     /** Stores what was learned, unless that is done. No restore may be requested before, or the next start would supersede it. */
     public synchronized void save() throws IOException {
         if (unsaved.isPresent()) {
-            FoundMarkers markers = unsaved.get();
+            ToolRestoreMarkers markers = unsaved.get();
             write(state);
             markers.cut();
             unsaved = Optional.empty();
@@ -164,9 +164,9 @@ public final class ToolRestores {
     }
 
     /** Returns the restores that may end the replacement notice, the oldest first. */
-    List<Recovery> recoveries() {
+    List<RecordedRestore> recoveries() {
         return state.unsettled().stream()
-                .map(restore -> new Recovery(
+                .map(restore -> new RecordedRestore(
                         restore.backup(),
                         Optional.empty(),
                         Optional.of(restore.backupTime()),
@@ -174,7 +174,7 @@ public final class ToolRestores {
                         Collections.max(List.of(
                                 restore.backupTime(),
                                 restore.time().or(state::learnedAt).orElse(Instant.EPOCH))),
-                        restore.isWhole() ? Recovery.Status.PRESUMED : Recovery.Status.OTHER))
+                        restore.isWhole() ? RecordedRestore.Status.PRESUMED : RecordedRestore.Status.OTHER))
                 .toList();
     }
 

@@ -5,7 +5,7 @@
  * <em>foreign</em>, and raises the replacement notice (the <em>note</em>). A complete restore or a dismissal adopts it. The data is
  * <em>new</em> from a start with a new state directory or an emptied data directory until such a restore or dismissal.
  *
- * <p>{@code PresentData} has the answers, {@code LocationReview} applies the rule to a location, and {@code Replacement} is what jobs call.
+ * <p>{@code LineageTracker} has the answers, {@code ForeignBackupScan} applies the rule to a location, and {@code ReplacementService} is what jobs call.
  */
 @NullMarked
 package dev.outrigger.backup.internal.operation.replacement;

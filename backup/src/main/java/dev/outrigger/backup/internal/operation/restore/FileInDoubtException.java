@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.store.StoreException;
 
 /**
- * Thrown after a file was reported as in doubt. A rehearsal has failed then. A restore waits as for any failure of that kind, since it would
+ * Thrown after a file was reported as in doubt. A test restore has failed then. A restore waits as for any failure of that kind, since it would
  * lose the shards that it has downloaded.
  */
 final class FileInDoubtException extends StoreException {

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
-import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
@@ -55,7 +55,7 @@ public final class MemberRestore {
     private final String errorPrefix;
     private final RestorePlans plans;
     private final BackupRepository.Opener repositories;
-    private final OpenBackups backups;
+    private final OpenBackupCache backups;
 
     /** The metadata of staged tables, so that they can be put in place even if the backup location is unavailable then. */
     private final Map<Staging, TableMetadata> metadataCache = new ConcurrentHashMap<>();
@@ -76,7 +76,7 @@ public final class MemberRestore {
         this.errorPrefix = errorPrefix;
         this.plans = plans;
         this.repositories = repositories;
-        this.backups = new OpenBackups(context.throttle(), self, localShards);
+        this.backups = new OpenBackupCache(context.throttle(), self, localShards);
     }
 
     /** A step for a table that is not live. */
@@ -140,7 +140,7 @@ public final class MemberRestore {
         Staging key = new Staging(plan.restore(), table.target());
         requireNoExistingTable(plan, table);
         try (BackupRepository opened = Repositories.open(repositories, plan.location(), control)) {
-            OpenBackups.OpenBackup backup = backups.of(plan, opened);
+            OpenBackupCache.OpenBackup backup = backups.of(plan, opened);
             ManifestTable source = Optional.ofNullable(backup.tables().get(table.source()))
                     .orElseThrow(() -> RestoreSource.gone(plan));
             BackupRepository repository = backup.prefetch().at(opened, control);
@@ -227,7 +227,7 @@ public final class MemberRestore {
     /** Returns the shards of this member that are not staged, or not recorded in the plan. */
     private List<ManifestShard> missing(RestorePlan plan, PlannedTable table, Set<Integer> local, ManifestTable source)
             throws Exception {
-        TableRestore staging = new TableRestore(context, plan.restore(), table.target());
+        TableDownload staging = new TableDownload(context, plan.restore(), table.target());
         List<ManifestShard> missing = new ArrayList<>();
         Set<Integer> recorded = table.progress(self).staged();
         for (ManifestShard shard : source.shards()) {
@@ -246,9 +246,9 @@ public final class MemberRestore {
             ManifestTable source,
             BackupRepository repository,
             JobControl control,
-            TableRestore.ShardListener listener)
+            TableDownload.ShardListener listener)
             throws Exception {
-        TableRestore staging = new TableRestore(context, plan.restore(), table.target());
+        TableDownload staging = new TableDownload(context, plan.restore(), table.target());
         long needed = missing.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
         control.awaitSlot();
         try {
@@ -395,7 +395,7 @@ public final class MemberRestore {
         // Before the call, which may take effect and still fail. The new files may get the names and inodes of old
         // ones.
         context.knownFiles().forget(staged.table());
-        JobPauses.callHost(context.target(), () -> {
+        HostPauseRecorder.callHost(context.target(), () -> {
             context.target().commit(staged);
             return true;
         });
@@ -411,7 +411,7 @@ public final class MemberRestore {
         List<ShardDescription> shards = metadata.shards().stream()
                 .filter(shard -> local.contains(shard.id()))
                 .toList();
-        TableRestore staging = new TableRestore(context, plan.restore(), table.target());
+        TableDownload staging = new TableDownload(context, plan.restore(), table.target());
         return new StagedTable(
                 plan.restore(), table.target(), replaces, metadata.description(), staging.staged(shards));
     }

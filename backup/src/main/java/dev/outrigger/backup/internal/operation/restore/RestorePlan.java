@@ -235,7 +235,7 @@ public record RestorePlan(
                 members);
     }
 
-    /** Reads a table in the first layout of a single node, which has the staged shards only. {@link RestoreJob} adds the others. */
+    /** Reads a table in the first layout of a single node, which has the staged shards only. {@link SingleNodeRestore} adds the others. */
     private static PlannedTable legacyTable(JsonObject table) {
         boolean live = TableState.of(table.string("state")) == TableState.LIVE;
         MemberProgress progress = new MemberProgress(ids(table, "staged_shards"), live);

@@ -9,8 +9,8 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.repository.ArchivedPieces;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ColdStoragePieces;
 import dev.outrigger.backup.internal.repository.DataFiles;
 import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -75,13 +75,13 @@ public final class RestorePlanner {
     /**
      * Plans a restore.
      *
-     * @param depth of the checks; a real restore uses {@link DryRun#METADATA}
+     * @param depth of the checks; a real restore uses {@link DryRunDepth#METADATA}
      * @throws RejectedRequestException if the backup or a table does not exist, a table is in conflict, the backup is damaged or of another
      *     product, this node lacks its key, or there is no space
      * @throws IOException if the store fails, or has archived files of the requested tables
      * @throws Exception if the host fails
      */
-    public RestorePlan plan(RestoreId id, RestoreRequest request, DryRun depth) throws Exception {
+    public RestorePlan plan(RestoreId id, RestoreRequest request, DryRunDepth depth) throws Exception {
         Manifest manifest = manifest(request);
         repository.files().requireKey(manifest.recipients());
         List<ManifestTable> requested = requested(request, manifest);
@@ -104,7 +104,7 @@ public final class RestorePlanner {
         } catch (FailedReadException e) {
             throw unreadable(request, staged, e);
         }
-        if (depth != DryRun.FILES) {
+        if (depth != DryRunDepth.FILES) {
             requireMetadata(request, staged);
         }
         LongSummaryStatistics neededBytes = new LongSummaryStatistics();
@@ -332,7 +332,7 @@ public final class RestorePlanner {
 
     private void requirePieces(RestoreRequest request, SeriesId series, List<ManifestShard> shards)
             throws IOException, RejectedRequestException {
-        ArchivedPieces archived = repository.archivedPieces();
+        ColdStoragePieces archived = repository.archivedPieces();
         List<Series.DamagedShard> damage = new CopyOnWriteArrayList<>();
         repository
                 .requests()

@@ -24,9 +24,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Reads the backup of a restore or rehearsal, and reports each file that is damaged or in doubt. Safe for use by many threads.
+ * Reads the backup of a restore or test restore, and reports each file that is damaged or in doubt. Safe for use by many threads.
  *
- * @param plan empty for a rehearsal
+ * @param plan empty for a test restore
  */
 record RestoreSource(RestoreContext context, BackupRepository repository, BackupId backup, Optional<RestorePlan> plan) {
 

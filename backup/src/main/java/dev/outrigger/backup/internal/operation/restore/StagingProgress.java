@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * record each second: each writes the whole plan. The last shard is not recorded here, because the table may go live as soon as the plan
  * lists all of them. Safe for use by many threads.
  */
-final class StagingProgress implements TableRestore.ShardListener {
+final class StagingProgress implements TableDownload.ShardListener {
 
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 

@@ -6,8 +6,8 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -47,14 +47,14 @@ public final class BackupVerifier {
 
     private final BackupContext context;
     private final JobControl control;
-    private final Verification verification;
+    private final BackupReader verification;
     private final BackupRepository repository;
     private final Set<PieceName> searched = new HashSet<>();
 
     public BackupVerifier(BackupContext context, BackupRepository repository, JobControl control) {
         this.context = context;
         this.control = control;
-        this.verification = new Verification(context, repository, control);
+        this.verification = new BackupReader(context, repository, control);
         this.repository = repository;
     }
 
@@ -107,7 +107,7 @@ public final class BackupVerifier {
      * @param earlier the results that were listed before the first of the known pieces was read
      * @param known the pieces that are not read again
      */
-    Verified verifyHashes(BackupId id, VerificationHistory earlier, ReadPieces known)
+    Verified verifyHashes(BackupId id, VerificationHistory earlier, VerifiedPieces known)
             throws IOException, RejectedRequestException {
         return record(verification.run(id, Optional.of(known)), earlier);
     }
@@ -118,7 +118,7 @@ public final class BackupVerifier {
     }
 
     private Verified record(VerificationResult result, VerificationHistory earlier) throws IOException {
-        Map<VerificationName, VerificationResult> standing =
+        Map<VerificationRecordName, VerificationResult> standing =
                 result.decrypted() ? Map.of() : damageFoundWithKey(earlier.results());
         if (result.isFine() && !standing.isEmpty()) {
             control.log("Backup " + result.id()
@@ -159,9 +159,9 @@ public final class BackupVerifier {
     }
 
     /**
-     * Stores that a rehearsal has restored a whole backup, and so has read every byte of it.
+     * Stores that a test restore has restored a whole backup, and so has read every byte of it.
      *
-     * @param earlier the results that were stored before the rehearsal
+     * @param earlier the results that were stored before the test restore
      * @return false if the result cannot be stored
      */
     public boolean recordRestore(Manifest backup, VerificationHistory earlier) throws IOException {
@@ -226,10 +226,10 @@ public final class BackupVerifier {
     }
 
     /** Returns the damage that only a node with a key can clear, because it may be in a file that has the right hash. */
-    private Map<VerificationName, VerificationResult> damageFoundWithKey(List<VerificationName> results)
+    private Map<VerificationRecordName, VerificationResult> damageFoundWithKey(List<VerificationRecordName> results)
             throws IOException {
-        Map<VerificationName, VerificationResult> damage = new LinkedHashMap<>();
-        for (VerificationName name : results) {
+        Map<VerificationRecordName, VerificationResult> damage = new LinkedHashMap<>();
+        for (VerificationRecordName name : results) {
             if (name.outcome() == Outcome.DAMAGED) {
                 repository
                         .verifications()

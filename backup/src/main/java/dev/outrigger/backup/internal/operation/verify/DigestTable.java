@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.verify;
 
-import dev.outrigger.backup.internal.base.disk.UnnamedFiles;
+import dev.outrigger.backup.internal.base.disk.UnnamedTempFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -86,7 +86,7 @@ final class DigestTable implements Closeable {
     }
 
     private void moveToFile() throws IOException {
-        file = UnnamedFiles.create(directory, ".list");
+        file = UnnamedTempFiles.create(directory, ".list");
         store(0, memory);
         memory = new byte[0];
     }
@@ -96,7 +96,7 @@ final class DigestTable implements Closeable {
             page.put(0, memory, (int) index * PAGE_BYTES, PAGE_BYTES);
             return;
         }
-        UnnamedFiles.read(file, page.clear(), index * PAGE_BYTES);
+        UnnamedTempFiles.read(file, page.clear(), index * PAGE_BYTES);
     }
 
     private void store(long index, byte[] pages) throws IOException {
@@ -104,7 +104,7 @@ final class DigestTable implements Closeable {
             System.arraycopy(pages, 0, memory, (int) index * PAGE_BYTES, pages.length);
             return;
         }
-        UnnamedFiles.write(file, ByteBuffer.wrap(pages), index * PAGE_BYTES);
+        UnnamedTempFiles.write(file, ByteBuffer.wrap(pages), index * PAGE_BYTES);
     }
 
     @Override

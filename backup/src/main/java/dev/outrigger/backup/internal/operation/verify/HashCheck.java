@@ -38,7 +38,8 @@ final class HashCheck {
      *
      * @param known the pieces that need not be read; receives those of an intact shard
      */
-    Optional<Damage> findDamage(BackupPart part, Optional<ReadPieces> known) throws IOException, InterruptedException {
+    Optional<Damage> findDamage(BackupPart part, Optional<VerifiedPieces> known)
+            throws IOException, InterruptedException {
         Progress progress = new Progress(part);
         TransferControl transfer =
                 new TransferControl(throttle, bytes -> control.transferred(progress.add(bytes)), control::awaitSlot);
@@ -47,7 +48,7 @@ final class HashCheck {
                     ? Optional.empty()
                     : Optional.of(Damage.differs(part.file().name()));
         }
-        Optional<ReadPieces.Reading> reading = known.map(ReadPieces::begin);
+        Optional<VerifiedPieces.Reading> reading = known.map(VerifiedPieces::begin);
         Predicate<Piece> wanted = piece -> {
             control.throwIfStopped();
             if (reading.isEmpty() || reading.get().claim(piece)) {
@@ -59,13 +60,13 @@ final class HashCheck {
         awaitThrottle(part);
         Optional<Damage> damage = repository.pieces().findDamage(part.shard().orElseThrow(), wanted, transfer);
         if (damage.isEmpty()) {
-            reading.ifPresent(ReadPieces.Reading::pass);
+            reading.ifPresent(VerifiedPieces.Reading::pass);
         }
         return damage;
     }
 
     /** Adds the pieces of a backup that this job has just read in full and found intact. */
-    void remember(Manifest intact, ReadPieces known) throws IOException {
+    void remember(Manifest intact, VerifiedPieces known) throws IOException {
         List<BackupPart> parts = BackupPart.of(intact).stream()
                 .filter(part -> part.shard().flatMap(ManifestShard::pieces).isPresent())
                 .toList();
@@ -85,7 +86,7 @@ final class HashCheck {
         }
     }
 
-    private void remember(PieceStore pieces, ManifestShard shard, ReadPieces.Reading reading) throws IOException {
+    private void remember(PieceStore pieces, ManifestShard shard, VerifiedPieces.Reading reading) throws IOException {
         PieceStore.Check claim = piece -> {
             control.throwIfStopped();
             reading.claim(piece);

@@ -7,7 +7,7 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Receives what a {@link Verification} reads. Called by several threads, by one for each part. An exception ends the verification. */
+/** Receives what a {@link BackupReader} reads. Called by several threads, by one for each part. An exception ends the verification. */
 public interface PartReceiver {
 
     /** Discards all content, and ends the verification at the first failure of the store. */

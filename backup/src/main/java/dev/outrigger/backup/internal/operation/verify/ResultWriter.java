@@ -6,8 +6,8 @@ import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -90,7 +90,7 @@ public final class ResultWriter {
         if (repository.pieces().isDamaged(series)) {
             return;
         }
-        SharedDamage damage = new SharedDamage(repository, series);
+        SharedPieceDamage damage = new SharedPieceDamage(repository, series);
         damage.add(found);
         damage.addMissing();
         List<VerificationResult> affected = damage.unrecorded(context.writer(), control);
@@ -117,7 +117,7 @@ public final class ResultWriter {
         }
         mark(series.get(), own);
         try {
-            SharedDamage damage = new SharedDamage(repository, series.get());
+            SharedPieceDamage damage = new SharedPieceDamage(repository, series.get());
             own.findings().forEach(finding -> damage.add(finding.damage()));
             if (reading.isPresent()) {
                 damage.addHidden(backup, own.findings(), reading.get());
@@ -132,7 +132,7 @@ public final class ResultWriter {
             storeOthers(affected.stream()
                     .filter(result -> !result.id().equals(own.id()))
                     .toList());
-            if (storedAll && searched.size() < SharedDamage.MAX_PIECES) {
+            if (storedAll && searched.size() < SharedPieceDamage.MAX_PIECES) {
                 searched.addAll(damage.pieces());
             }
             return affected;
@@ -162,7 +162,7 @@ public final class ResultWriter {
     }
 
     /** Stores a result, and then removes those that it replaces. Succeeds if the location cannot be written. */
-    void store(VerificationResult result, Outcome outcome, List<VerificationName> replaced)
+    void store(VerificationResult result, Outcome outcome, List<VerificationRecordName> replaced)
             throws InterruptedIOException {
         try {
             add(result, outcome);

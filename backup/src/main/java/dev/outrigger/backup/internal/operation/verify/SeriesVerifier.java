@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.operation.verify;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -34,7 +34,7 @@ final class SeriesVerifier implements AutoCloseable {
     private final BackupVerifier verifier;
     private final JobControl control;
     private final HashCheck hashes;
-    private final ReadPieces read;
+    private final VerifiedPieces read;
 
     private Optional<Map<BackupId, VerificationHistory>> earlier = Optional.empty();
     private boolean needsFullReading;
@@ -62,7 +62,7 @@ final class SeriesVerifier implements AutoCloseable {
         this.verifier = verifier;
         this.control = control;
         this.hashes = new HashCheck(repository, control, context.throttle());
-        this.read = new ReadPieces(context.pieces().spoolDirectory(), control);
+        this.read = new VerifiedPieces(context.pieces().spoolDirectory(), control);
     }
 
     /** Tells whether the next backup must be the newest that is left. It stays so if that one is deleted, or cannot be read. */

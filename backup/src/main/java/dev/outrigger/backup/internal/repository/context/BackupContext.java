@@ -47,7 +47,7 @@ public record BackupContext(
         PieceSettings pieces,
         Supplier<LibraryNames> names,
         KnownFiles knownFiles,
-        Ownership ownership) {
+        BackupOwnership ownership) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is negative */
     public BackupContext {

@@ -49,8 +49,8 @@ public interface JobControl {
     }
 
     /** Returns what knows whether the job only waits. */
-    default StoreWatch watch() {
-        return StoreWatch.NONE;
+    default StoreWaitTracker watch() {
+        return StoreWaitTracker.NONE;
     }
 
     /**

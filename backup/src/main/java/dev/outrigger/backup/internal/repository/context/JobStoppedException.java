@@ -13,7 +13,7 @@ public final class JobStoppedException extends CancellationException {
         CANCELED,
         /** The process ends. The job keeps its work, and continues after the next start. */
         CLOSING,
-        /** A restore needs the node. A rehearsal removes its files, and begins again later. A backup waits, or ends if it has begun. */
+        /** A restore needs the node. A test restore removes its files, and begins again later. A backup waits, or ends if it has begun. */
         RESTORING
     }
 

@@ -18,7 +18,7 @@ public record PieceSettings(
         ToIntBiFunction<Location, RuleName> seriesLength,
         int maxPieceBytes,
         Path spoolDirectory,
-        Supplier<ReuseLimit> reuseLimit) {
+        Supplier<BasePieceMemoryLimit> reuseLimit) {
 
     /** Eight pieces fit into 32 MiB, and each piece is one request. */
     public static final int MAX_PIECE_BYTES = 4 << 20;
@@ -28,6 +28,6 @@ public record PieceSettings(
 
     /** Creates the settings of a node, with the usual limit of reuse. */
     public PieceSettings(ToIntBiFunction<Location, RuleName> seriesLength, int maxPieceBytes, Path spoolDirectory) {
-        this(seriesLength, maxPieceBytes, spoolDirectory, ReuseLimit::new);
+        this(seriesLength, maxPieceBytes, spoolDirectory, BasePieceMemoryLimit::new);
     }
 }

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository.context;
 
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Diagnosis;
@@ -60,7 +60,7 @@ public final class RejectedRequestException extends Exception implements Expecte
         if (stored.isPresent() && !stored.get().status().isBackup()) {
             return new RejectedRequestException(
                     Reason.NOT_FOUND,
-                    "Backup '" + id.clientId() + "' " + Deletion.describe(stored.get())
+                    "Backup '" + id.clientId() + "' " + TombstoneDetails.describe(stored.get())
                             + ". Choose another one from the list of backups.");
         }
         return new RejectedRequestException(

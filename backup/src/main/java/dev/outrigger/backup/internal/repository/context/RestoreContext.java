@@ -11,10 +11,10 @@ import dev.outrigger.text.Bounds;
  *
  * @param product the name of the product whose backups are accepted
  * @param target puts restored tables in place
- * @param rehearsalThrottle takes its place in a rehearsal
+ * @param testRestoreThrottle takes its place in a test restore
  * @param parallelShards how many shards are fetched at once; 1 or more
  * @param damageListener receives the damage that a restore finds
- * @param priority has rehearsals give way to restores
+ * @param priority has test restores give way to restores
  * @param knownFiles those of the node's backups; a restore drops what they say about its table
  */
 public record RestoreContext(
@@ -22,7 +22,7 @@ public record RestoreContext(
         RestoreTarget target,
         PlanStore plans,
         Throttle throttle,
-        Throttle rehearsalThrottle,
+        Throttle testRestoreThrottle,
         int parallelShards,
         DamageListener damageListener,
         RestorePriority priority,
@@ -33,7 +33,7 @@ public record RestoreContext(
         Bounds.requireAtLeast(1, "parallel shards", parallelShards);
     }
 
-    /** Creates the settings of a node whose rehearsals have the throttle of its restores, and that knows no file. */
+    /** Creates the settings of a node whose test restores have the throttle of its restores, and that knows no file. */
     public RestoreContext(
             String product,
             RestoreTarget target,
@@ -45,18 +45,18 @@ public record RestoreContext(
         this(product, target, plans, throttle, throttle, parallelShards, damageListener, priority, new KnownFiles());
     }
 
-    /** Returns the settings of a rehearsal, which stops when a restore needs the node. */
-    public RestoreContext forRehearsal() {
+    /** Returns the settings of a test restore, which stops when a restore needs the node. */
+    public RestoreContext forTestRestore() {
         Throttle stopping = bytes -> {
             priority.throwIfRestoring();
-            return rehearsalThrottle.delay(bytes);
+            return testRestoreThrottle.delay(bytes);
         };
         return new RestoreContext(
                 product, target, plans, stopping, stopping, parallelShards, damageListener, priority, knownFiles);
     }
 
     /**
-     * Checks that a restore can stage so many bytes. If not, first waits for stopped rehearsals to remove their files.
+     * Checks that a restore can stage so many bytes. If not, first waits for stopped test restores to remove their files.
      *
      * @param largestTable the part of them that belongs to the largest table
      * @throws RejectedRequestException with {@code NO_SPACE} if there is not enough space
@@ -64,8 +64,8 @@ public record RestoreContext(
      */
     public void requireSpace(long needed, long largestTable) throws Exception {
         long usable = target.usableBytes();
-        if (usable < needed && priority.isRehearsing()) {
-            priority.awaitRehearsals();
+        if (usable < needed && priority.isTestRestoreRunning()) {
+            priority.awaitTestRestores();
             usable = target.usableBytes();
         }
         if (usable < needed) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has rehearsals give way to restores on this node. A rehearsal stops and removes its files as soon as a restore is requested or downloads a
+ * Has test restores give way to restores on this node. A test restore stops and removes its files as soon as a restore is requested or downloads a
  * table. Safe for use by many threads.
  */
 public final class RestorePriority {
@@ -15,17 +15,17 @@ public final class RestorePriority {
     /** To remove a large table takes some seconds. A host that is opening one can take longer, and cannot be interrupted. */
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private final List<StoreWatch> restores = new ArrayList<>(); // guarded by this
-    private final List<StoreWatch> lackingSpace = new ArrayList<>(); // guarded by this
-    private int rehearsals; // guarded by this
+    private final List<StoreWaitTracker> restores = new ArrayList<>(); // guarded by this
+    private final List<StoreWaitTracker> lackingSpace = new ArrayList<>(); // guarded by this
+    private int testRestores; // guarded by this
 
     public synchronized void restoreBegins() {
-        restores.add(StoreWatch.current());
+        restores.add(StoreWaitTracker.current());
     }
 
     /** Called by the thread that has begun the restore. */
     public synchronized void restoreEnds() {
-        restores.remove(StoreWatch.current());
+        restores.remove(StoreWaitTracker.current());
         notifyAll();
     }
 
@@ -36,7 +36,7 @@ public final class RestorePriority {
      * @throws JobStoppedException if the job must stop
      */
     public void awaitOtherRestores(JobControl job, String shortage) {
-        StoreWatch own = job.watch();
+        StoreWaitTracker own = job.watch();
         synchronized (this) {
             lackingSpace.add(own);
         }
@@ -58,39 +58,39 @@ public final class RestorePriority {
         return restores.stream().allMatch(restore -> lackingSpace.contains(restore) || restore.hasEnded());
     }
 
-    /** Records that a rehearsal can have files on this node. */
-    public synchronized void rehearsalBegins() {
-        rehearsals++;
+    /** Records that a test restore can have files on this node. */
+    public synchronized void testRestoreBegins() {
+        testRestores++;
     }
 
-    /** Records that the files of a rehearsal are removed. */
-    public synchronized void rehearsalEnds() {
-        rehearsals--;
+    /** Records that the files of a test restore are removed. */
+    public synchronized void testRestoreEnds() {
+        testRestores--;
         notifyAll();
     }
 
-    /** Tells whether a rehearsal can have files on this node. */
-    public synchronized boolean isRehearsing() {
-        return rehearsals > 0;
+    /** Tells whether a test restore can have files on this node. */
+    public synchronized boolean isTestRestoreRunning() {
+        return testRestores > 0;
     }
 
-    /** Stops a rehearsal that lacks space while a waiting restore or another rehearsal has files on this node. */
+    /** Stops a test restore that lacks space while a waiting restore or another test restore has files on this node. */
     public synchronized void throwIfSpaceIsShared() {
-        if (rehearsals > 1 || !restores.isEmpty()) {
+        if (testRestores > 1 || !restores.isEmpty()) {
             throw new JobStoppedException(Reason.RESTORING);
         }
     }
 
-    /** Stops a rehearsal if a restore needs the node. */
+    /** Stops a test restore if a restore needs the node. */
     public synchronized void throwIfRestoring() {
         if (!isFree()) {
             throw new JobStoppedException(Reason.RESTORING);
         }
     }
 
-    /** Lets the requests of a rehearsal wait for their store only while no restore needs the node, until the result is closed. */
-    public Retries.Condition giveWay(JobControl rehearsal) {
-        return rehearsal.retries().onlyWhile(Duration.ZERO, this::isFree);
+    /** Lets the requests of a test restore wait for their store only while no restore needs the node, until the result is closed. */
+    public Retries.Condition giveWay(JobControl testRestore) {
+        return testRestore.retries().onlyWhile(Duration.ZERO, this::isFree);
     }
 
     /** A restore that only waits for its store does not need the node. */
@@ -98,11 +98,11 @@ public final class RestorePriority {
         return restores.stream().allMatch(restore -> restore.isStalled() || restore.hasEnded());
     }
 
-    /** Waits until stopped rehearsals have removed their files, or have taken too long for that. */
-    synchronized void awaitRehearsals() throws InterruptedException {
+    /** Waits until stopped test restores have removed their files, or have taken too long for that. */
+    synchronized void awaitTestRestores() throws InterruptedException {
         long end = System.nanoTime() + MAX_WAIT_NANOS;
         long left = MAX_WAIT_NANOS;
-        while (!restores.isEmpty() && rehearsals > 0 && left > 0) {
+        while (!restores.isEmpty() && testRestores > 0 && left > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
             left = end - System.nanoTime();
         }

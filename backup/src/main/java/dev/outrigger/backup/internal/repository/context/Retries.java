@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository.context;
 
-import dev.outrigger.backup.internal.repository.context.Outages.Subject;
+import dev.outrigger.backup.internal.repository.context.OutageTracker.Subject;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import java.io.InterruptedIOException;
@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 public final class Retries {
 
     /** Repeats nothing. */
-    public static final Retries NONE = new Outages(() -> 0, Duration.ZERO).retries(new JobControl() {});
+    public static final Retries NONE = new OutageTracker(() -> 0, Duration.ZERO).retries(new JobControl() {});
 
     /** Stands for all requests at a location. The success of any of them shows that this kind works again. */
     public static final String ANY_KIND = "";
@@ -41,7 +41,7 @@ public final class Retries {
     /** How often a waiting thread asks whether the job must stop. */
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Outages outages;
+    private final OutageTracker outages;
     private final Ticker ticker;
     private final JobControl control;
     private final List<Condition> conditions = new CopyOnWriteArrayList<>();
@@ -59,7 +59,7 @@ public final class Retries {
     private int waiting;
     private OptionalLong outageBegan = OptionalLong.empty();
 
-    Retries(Outages outages, JobControl control) {
+    Retries(OutageTracker outages, JobControl control) {
         this.outages = outages;
         this.ticker = outages.ticker();
         this.control = control;

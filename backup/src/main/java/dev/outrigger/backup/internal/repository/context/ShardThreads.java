@@ -87,7 +87,7 @@ public final class ShardThreads {
         if (work.isEmpty()) {
             return List.of();
         }
-        Optional<Scheduler> scheduler = StoreWatch.current().scheduler();
+        Optional<Scheduler> scheduler = StoreWaitTracker.current().scheduler();
         if (scheduler.isPresent()) {
             return work.size() == 1 ? runHere(work) : runScheduled(work, scheduler.get());
         }
@@ -130,7 +130,7 @@ public final class ShardThreads {
     }
 
     private static <T> FutureTask<T> task(Callable<T> call, Failures failures) {
-        StoreWatch watch = StoreWatch.current();
+        StoreWaitTracker watch = StoreWaitTracker.current();
         return new FutureTask<>(() -> failures.callUnlessFailed(() -> watch.run(call::call)));
     }
 

@@ -22,7 +22,7 @@ final class KnownFile {
     /** The {@linkplain BackupCounter number} of the shard's backup that has read the file last. */
     int readIn;
 
-    /** Whether the {@link Rotation} has chosen the file. */
+    /** Whether the {@link RereadRotation} has chosen the file. */
     boolean isDue;
 
     /** Whether it must be read before it is skipped again, whichever backup is the base. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class KnownLocation {
 
     private final Map<TableName, KnownTable> tables = new LinkedHashMap<>();
-    private final UnrecordedDifferences differences = new UnrecordedDifferences();
+    private final UnrecordedFileChanges differences = new UnrecordedFileChanges();
 
     private static final class KnownTable {
 
@@ -30,7 +30,7 @@ public final class KnownLocation {
     KnownLocation() {}
 
     /** Returns the differences that have no record at the location yet. */
-    public UnrecordedDifferences differences() {
+    public UnrecordedFileChanges differences() {
         return differences;
     }
 
@@ -46,7 +46,7 @@ public final class KnownLocation {
         if (known != null) {
             int now = known.backups.count(backup);
             // Not at once: a member cannot tell a shard that is gone from one that another member leads for a while.
-            known.shards.values().removeIf(shard -> now - shard.lastOfTable > Rotation.BACKUPS);
+            known.shards.values().removeIf(shard -> now - shard.lastOfTable > RereadRotation.BACKUPS);
         }
     }
 
@@ -74,16 +74,16 @@ public final class KnownLocation {
         Stream<KnownShard> together = last.isEmpty()
                 ? Stream.of(first)
                 : shards().filter(shard -> shard.backups.last().equals(last) && !backup.equals(shard.plannedFor));
-        List<Rotation.Unread> unread = new ArrayList<>();
+        List<RereadRotation.Unread> unread = new ArrayList<>();
         for (KnownShard shard : together.toList()) {
             shard.plannedFor = backup;
             int now = shard.backups.numberOf(backup);
             for (KnownFile file : shard.files.values()) {
                 file.isDue = false;
-                unread.add(new Rotation.Unread(file, now - file.readIn));
+                unread.add(new RereadRotation.Unread(file, now - file.readIn));
             }
         }
-        Rotation.choose(unread).forEach(file -> file.isDue = true);
+        RereadRotation.choose(unread).forEach(file -> file.isDue = true);
     }
 
     private Stream<KnownShard> shards() {

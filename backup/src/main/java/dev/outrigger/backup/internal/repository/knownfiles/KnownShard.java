@@ -27,7 +27,7 @@ final class KnownShard {
     /** The number of the table's last backup that had this shard. */
     int lastOfTable;
 
-    /** The backup for which the {@link Rotation} has chosen files. */
+    /** The backup for which the {@link RereadRotation} has chosen files. */
     @Nullable
     BackupId plannedFor;
 

@@ -91,7 +91,7 @@ public final class KnownShardUpdate {
     }
 
     /**
-     * Compares a file that was read with what is known, and remembers it. A difference is added to the {@link UnrecordedDifferences}.
+     * Compares a file that was read with what is known, and remembers it. A difference is added to the {@link UnrecordedFileChanges}.
      *
      * @param identity from before the file was read
      * @param wasAtRest whether every change during and after the read changes the identity
@@ -125,8 +125,8 @@ public final class KnownShardUpdate {
         }
     }
 
-    private UnrecordedDifferences.Finding finding(KnownFile file) {
-        return new UnrecordedDifferences.Finding(
+    private UnrecordedFileChanges.Finding finding(KnownFile file) {
+        return new UnrecordedFileChanges.Finding(
                 shard.table, shard.id, file.storedIn, Optional.ofNullable(file.committedIn), backup);
     }
 

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class PieceInput extends CompressedInput {
 
     private final PieceStore store;
-    private final PieceQueue queue;
+    private final PieceReadQueue queue;
     private final UnaryOperator<InputStream> decryption;
 
     /** The piece that is being read, or was read last. */
-    private PieceQueue.@Nullable Opened piece;
+    private PieceReadQueue.@Nullable Opened piece;
 
     /** Null between two pieces. */
     private @Nullable StoredInput content;
@@ -27,7 +27,7 @@ public final class PieceInput extends CompressedInput {
     /** Why the next piece could not be opened. */
     private @Nullable IOException failure;
 
-    PieceInput(PieceStore store, PieceQueue queue, UnaryOperator<InputStream> decryption) {
+    PieceInput(PieceStore store, PieceReadQueue queue, UnaryOperator<InputStream> decryption) {
         this.store = store;
         this.queue = queue;
         this.decryption = decryption;

@@ -9,8 +9,8 @@ import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.RunId;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.file.internal.Digests;
@@ -43,7 +43,7 @@ public final class PieceList implements Closeable {
 
     private final BackupFile file;
     private final ShardPieces expected;
-    private final Set<RunId> runs;
+    private final Set<PieceGroupId> runs;
     private final IoCall<InputStream> source;
     private final long size;
     private final MessageDigest hash = Digests.sha256();
@@ -64,7 +64,7 @@ public final class PieceList implements Closeable {
     /** @throws CorruptArchiveException if the list is missing, or differs from the manifest's hash */
     static PieceList open(ObjectStore store, ManifestShard shard) throws IOException {
         BackupFile file = shard.file();
-        StoredFile stored = StoredFile.of(store, file.name());
+        StoredFileReader stored = StoredFileReader.of(store, file.name());
         if (file.bytes() <= MAX_BYTES_IN_MEMORY) {
             try (InputStream in = stored.open(file.bytes()).orElseThrow(() -> missing(file))) {
                 byte[] text = in.readNBytes((int) file.bytes() + 1);
@@ -90,10 +90,10 @@ public final class PieceList implements Closeable {
     /** Leaves all checks to {@link #next}, whose last call compares the hash. Such a list does not know its {@link #size}. */
     static PieceList openUnchecked(ObjectStore store, ManifestShard shard) {
         return new PieceList(
-                shard, 0, sourceOf(StoredFile.of(store, shard.file().name()), shard.file()));
+                shard, 0, sourceOf(StoredFileReader.of(store, shard.file().name()), shard.file()));
     }
 
-    private static IoCall<InputStream> sourceOf(StoredFile stored, BackupFile file) {
+    private static IoCall<InputStream> sourceOf(StoredFileReader stored, BackupFile file) {
         return () -> new BufferedInputStream(stored.open(file.bytes()).orElseThrow(() -> missing(file)));
     }
 

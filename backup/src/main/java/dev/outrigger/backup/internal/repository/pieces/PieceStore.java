@@ -8,8 +8,8 @@ import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.ArchivedObjectsException;
@@ -56,7 +56,7 @@ public final class PieceStore {
     }
 
     /** Writes a member file or a damage mark, unless it exists. It is never replaced, since its age tells how long the series is locked. */
-    public void add(SeriesFile name) throws IOException {
+    public void add(SeriesMarkName name) throws IOException {
         try {
             store.putIfAbsent(name.file(), new byte[0]);
         } catch (ObjectExistsException e) {
@@ -65,21 +65,21 @@ public final class PieceStore {
     }
 
     /** Lists the member files of some series. */
-    public Set<SeriesFile.Member> members(Collection<SeriesId> series) throws IOException {
-        Set<SeriesFile.Member> members = new LinkedHashSet<>();
+    public Set<SeriesMarkName.Member> members(Collection<SeriesId> series) throws IOException {
+        Set<SeriesMarkName.Member> members = new LinkedHashSet<>();
         store.forEach(
-                series.stream().map(SeriesFile.Member::prefix).toList(),
-                object -> SeriesFile.Member.parse(object.name()).ifPresent(members::add));
+                series.stream().map(SeriesMarkName.Member::prefix).toList(),
+                object -> SeriesMarkName.Member.parse(object.name()).ifPresent(members::add));
         return members;
     }
 
     /** Tells whether a member file or a damage mark exists, and how the store protects it. */
-    public Optional<ObjectStore.Protection> find(SeriesFile name) throws IOException {
+    public Optional<ObjectStore.Protection> find(SeriesMarkName name) throws IOException {
         return store.protection(name.file());
     }
 
     public boolean isDamaged(SeriesId series) throws IOException {
-        return find(new SeriesFile.DamageMark(series)).isPresent();
+        return find(new SeriesMarkName.DamageMark(series)).isPresent();
     }
 
     /** Lists the pieces of some series. The visitor may remove pieces. */
@@ -152,7 +152,7 @@ public final class PieceStore {
     }
 
     Optional<ObjectStatus> status(Piece piece) throws IOException {
-        return StoredFile.of(store, piece).status();
+        return StoredFileReader.of(store, piece).status();
     }
 
     /**
@@ -208,8 +208,8 @@ public final class PieceStore {
     /** Reads the list of a shard and every stored byte of the wanted pieces, and returns the first damage. Needs no key. */
     public Optional<Damage> findDamage(ManifestShard shard, Predicate<Piece> wanted, TransferControl transferControl)
             throws IOException, InterruptedException {
-        try (PieceQueue queue = new PieceQueue(this, list(shard), wanted, store.readAhead())) {
-            for (Optional<PieceQueue.Opened> next = queue.next(); next.isPresent(); next = queue.next()) {
+        try (PieceReadQueue queue = new PieceReadQueue(this, list(shard), wanted, store.readAhead())) {
+            for (Optional<PieceReadQueue.Opened> next = queue.next(); next.isPresent(); next = queue.next()) {
                 Optional<Damage> damage = compare(next.get().piece(), next.get().stored(), transferControl);
                 if (damage.isPresent()) {
                     return damage;
@@ -238,12 +238,13 @@ public final class PieceStore {
      * @throws CorruptArchiveException if its list is missing, or differs from the manifest's hash
      */
     public PieceInput open(ManifestShard shard, UnaryOperator<InputStream> decryption) throws IOException {
-        return new PieceInput(this, new PieceQueue(this, list(shard), piece -> true, store.readAhead()), decryption);
+        return new PieceInput(
+                this, new PieceReadQueue(this, list(shard), piece -> true, store.readAhead()), decryption);
     }
 
     Optional<InputStream> read(Piece piece) throws IOException {
         try {
-            return StoredFile.of(store, piece).open(piece.bytes());
+            return StoredFileReader.of(store, piece).open(piece.bytes());
         } catch (ArchivedObjectsException e) {
             throw archived(piece.name().series(), e);
         }

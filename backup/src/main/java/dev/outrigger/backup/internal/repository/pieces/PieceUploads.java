@@ -92,7 +92,7 @@ final class PieceUploads {
     }
 
     /** Adds a piece of the base if the store still has it, and a new one otherwise. */
-    void reuseOrSend(PieceBuffer buffer, Piece known, BaseCheck check) {
+    void reuseOrSend(PieceBuffer buffer, Piece known, BasePieceCheck check) {
         add(buffer, workers.requests(), upload -> {
             if (check.isUsable(known)) {
                 end(upload, known);

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.ReuseLimit;
+import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.store.ChunkPool;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -21,7 +21,7 @@ public final class PieceWorkers implements AutoCloseable {
     private final boolean hasThreads;
     private final ChunkPool memory;
     private final SendWindow window;
-    private final ReuseLimit reuseLimit;
+    private final BasePieceMemoryLimit reuseLimit;
 
     /** Not those that wait for the store: the C library keeps the memory of a compressor for each thread that has had one. */
     private final DaemonThreadPool compressors;
@@ -50,7 +50,7 @@ public final class PieceWorkers implements AutoCloseable {
         return new PieceBuffer(memory);
     }
 
-    ReuseLimit reuseLimit() {
+    BasePieceMemoryLimit reuseLimit() {
         return reuseLimit;
     }
 

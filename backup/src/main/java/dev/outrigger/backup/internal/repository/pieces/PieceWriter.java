@@ -10,9 +10,9 @@ import dev.outrigger.backup.internal.format.archive.tar.TarSink;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.RunId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.StoreException;
@@ -46,17 +46,17 @@ public final class PieceWriter implements Closeable {
     private final PieceWorkers workers;
     private final JobControl control;
     private final PieceName first;
-    private final BaseCheck check;
+    private final BasePieceCheck check;
     private final PieceUploads uploads;
     private final Spool list;
     private final MessageDigest listHash = Digests.sha256();
-    private final Set<RunId> runs = new LinkedHashSet<>();
+    private final Set<PieceGroupId> runs = new LinkedHashSet<>();
 
     /** The piece that is being read. */
     private PieceBuffer buffer;
 
     /** Set while the tar is written. */
-    private @Nullable UnreadPieces unread;
+    private @Nullable SkippedFilePieces unread;
 
     private int pieceCount;
     private long bytes;
@@ -67,16 +67,16 @@ public final class PieceWriter implements Closeable {
             BackupContext context,
             PieceStore store,
             PieceWorkers workers,
-            SeriesFile.Member member,
+            SeriesMarkName.Member member,
             Recipients recipients,
             JobControl control) {
         this.context = context;
         this.store = store;
         this.workers = workers;
         this.control = control;
-        this.first =
-                new PieceName(member.series(), member.id(), RunId.create(context.random()), 0, recipients.encrypt());
-        this.check = new BaseCheck(store, member.id());
+        this.first = new PieceName(
+                member.series(), member.id(), PieceGroupId.create(context.random()), 0, recipients.encrypt());
+        this.check = new BasePieceCheck(store, member.id());
         this.uploads =
                 new PieceUploads(store, workers, context.compression().withWorkers(0), recipients, control, first);
         this.list = new Spool(context.pieces().spoolDirectory());
@@ -104,11 +104,11 @@ public final class PieceWriter implements Closeable {
             throws IOException, InterruptedException {
         Path spoolDirectory = context.pieces().spoolDirectory();
         ListedPieces listed = store.listed(readable);
-        try (BaseList base = new BaseList(spoolDirectory, workers.reuseLimit())) {
+        try (BasePieceIndex base = new BasePieceIndex(spoolDirectory, workers.reuseLimit())) {
             if (earlier.isPresent()) {
                 load(base, earlier.get());
             }
-            unread = new UnreadPieces(base, listed, check, workers.requests(), control);
+            unread = new SkippedFilePieces(base, listed, check, workers.requests(), control);
             try {
                 return tar.writeTo(sink(base, listed, tarBytes, tar));
             } finally {
@@ -123,7 +123,7 @@ public final class PieceWriter implements Closeable {
     }
 
     /** If the list is gone or unusable, the shard is sent whole. */
-    private void load(BaseList base, ManifestShard earlier) throws IOException, InterruptedException {
+    private void load(BasePieceIndex base, ManifestShard earlier) throws IOException, InterruptedException {
         try (PieceList pieces = store.list(earlier)) {
             base.load(pieces, earlier.describe(), control);
         } catch (CorruptArchiveException e) {
@@ -142,7 +142,7 @@ public final class PieceWriter implements Closeable {
         }
     }
 
-    private TarSink sink(BaseList base, ListedPieces listed, long tarBytes, Tar tar) {
+    private TarSink sink(BasePieceIndex base, ListedPieces listed, long tarBytes, Tar tar) {
         Mac ids = store.ids(first.series());
         PieceCutter.Receiver receiver = new PieceCutter.Receiver() {
             @Override
@@ -167,7 +167,7 @@ public final class PieceWriter implements Closeable {
         return new PieceCutter(receiver, context.pieces().maxPieceBytes(), tarBytes);
     }
 
-    private void add(Sha256 id, BaseList base, ListedPieces listed) throws IOException {
+    private void add(Sha256 id, BasePieceIndex base, ListedPieces listed) throws IOException {
         PieceBuffer next = workers.newBuffer();
         Optional<Piece> known = base.find(id, buffer.length());
         if (known.isEmpty()) {

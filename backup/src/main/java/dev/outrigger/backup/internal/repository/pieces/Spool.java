@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.UnnamedFiles;
+import dev.outrigger.backup.internal.base.disk.UnnamedTempFiles;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.file.internal.FileFailures;
 import java.io.Closeable;
@@ -46,11 +46,11 @@ final class Spool implements Closeable {
     private void appendToFile(byte[] line) throws IOException {
         try {
             if (file == null) {
-                file = UnnamedFiles.create(directory, ".list");
-                UnnamedFiles.write(file, ByteBuffer.wrap(memory, 0, (int) length), 0);
+                file = UnnamedTempFiles.create(directory, ".list");
+                UnnamedTempFiles.write(file, ByteBuffer.wrap(memory, 0, (int) length), 0);
                 memory = new byte[0];
             }
-            UnnamedFiles.write(file, ByteBuffer.wrap(line), length);
+            UnnamedTempFiles.write(file, ByteBuffer.wrap(line), length);
         } catch (IOException e) {
             throw StoreException.of(SUBJECT, FileFailures.at(directory, e));
         }
@@ -64,7 +64,7 @@ final class Spool implements Closeable {
         }
         ByteBuffer bytes = ByteBuffer.allocate(count);
         try {
-            UnnamedFiles.read(file, bytes, position);
+            UnnamedTempFiles.read(file, bytes, position);
         } catch (IOException e) {
             throw StoreException.of(SUBJECT, FileFailures.at(directory, e));
         }

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository.retention;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.Safeguards;
+import dev.outrigger.backup.internal.repository.context.JobRestrictions;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
@@ -22,7 +22,10 @@ import java.util.Set;
  * @param safeguards what the settings of the sidecar, or the wait for a restore, forbid
  */
 public record BackupPolicies(
-        List<BackupPolicy> policies, boolean pauseSet, Optional<KeepSettings> ofOperator, Safeguards safeguards) {
+        List<BackupPolicy> policies,
+        boolean pauseSet,
+        Optional<ForgottenSettingGuard> ofOperator,
+        JobRestrictions safeguards) {
 
     /** Tells people of the pause. */
     public static final String PAUSED =
@@ -47,8 +50,8 @@ public record BackupPolicies(
     }
 
     /** Creates policies whose safeguards are not active. */
-    public BackupPolicies(List<BackupPolicy> policies, boolean pauseSet, Optional<KeepSettings> ofOperator) {
-        this(policies, pauseSet, ofOperator, new Safeguards());
+    public BackupPolicies(List<BackupPolicy> policies, boolean pauseSet, Optional<ForgottenSettingGuard> ofOperator) {
+        this(policies, pauseSet, ofOperator, new JobRestrictions());
     }
 
     /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the safeguards change. */
@@ -96,15 +99,15 @@ public record BackupPolicies(
     }
 
     /** Returns the settings that decide which backups stay at a location; empty if there is no policy. */
-    public Optional<KeepSettings> keepSettings(Location location) {
+    public Optional<ForgottenSettingGuard> keepSettings(Location location) {
         return at(location)
-                .map(policy -> ofOperator.orElseGet(() -> KeepSettings.unchanged(policy)))
+                .map(policy -> ofOperator.orElseGet(() -> ForgottenSettingGuard.unchanged(policy)))
                 .map(settings ->
                         settings.withSidecar(safeguards.active().inEffect().map(used -> used.at(location.toString()))));
     }
 
     /** Returns these settings if they may be recorded and applied now. A pause records nothing, so that an operator can try settings out. */
-    public Optional<KeepSettings> activeKeepSettings(Location location) {
+    public Optional<ForgottenSettingGuard> activeKeepSettings(Location location) {
         return suspension().isPresent() ? Optional.empty() : keepSettings(location);
     }
 

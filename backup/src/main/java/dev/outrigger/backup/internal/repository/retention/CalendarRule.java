@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param periods how many of each kind
  * @param zone in which periods begin and end
- * @param recordedZone a {@linkplain KeepSettings forgotten} zone, whose periods keep backups too
+ * @param recordedZone a {@linkplain ForgottenSettingGuard forgotten} zone, whose periods keep backups too
  */
 public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> recordedZone) {
 
@@ -88,7 +88,7 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
         Map<BackupId, LocalDate> stored = days(newestFirst, BackupTimes::stored);
         Map<BackupId, String> reasons = new HashMap<>();
         for (PeriodUnit unit : units()) {
-            PeriodWalk walk = new PeriodWalk(unit, unit.countIn(periods));
+            PeriodBackupSelector walk = new PeriodBackupSelector(unit, unit.countIn(periods));
             Map<BackupId, String> kept = new HashMap<>(walk.kept(newestFirst, requested));
             walk.kept(newestFirst, stored)
                     .forEach((id, reason) -> kept.putIfAbsent(id, reason + " by the clock of the store"));

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.format.names.HoldName;
-import dev.outrigger.backup.internal.format.names.InterimName;
+import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.TableName;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The {@linkplain HoldName holds} of a writer at a location, as they were when they were read. Immutable.
  *
  * <p>A restore does not remove a hold, since the newer backups are still empty. The hold expires when backups that were begun after the
- * restore have all its tables. It leaves a record of its {@linkplain InterimName interim backups}, since the choice of a calendar lasts
+ * restore have all its tables. It leaves a record of its {@linkplain InterimRecordName interim backups}, since the choice of a calendar lasts
  * for years.
  */
 public final class Holds {
@@ -57,7 +57,7 @@ public final class Holds {
                 .filter(hold -> hold.sequence() == sequence && hold.restored().isPresent())
                 .toList();
         repository.records().remove(restored);
-        List<InterimName> records = holds.listInterimRecords().stream()
+        List<InterimRecordName> records = holds.listInterimRecords().stream()
                 .filter(interim -> interim.sequence() == sequence)
                 .toList();
         repository.records().remove(records);
@@ -73,8 +73,8 @@ public final class Holds {
     }
 
     /** Reads the interim records, and returns what they and these holds tell. */
-    public Losses readLosses() throws IOException {
-        return new Losses(names, listInterimRecords());
+    public DataLossHistory readLosses() throws IOException {
+        return new DataLossHistory(names, listInterimRecords());
     }
 
     /** Returns the sequence numbers of the holds after which nothing was restored. */
@@ -83,17 +83,17 @@ public final class Holds {
     }
 
     /** Returns the interim backups of all losses. Reads the records after the holds, since a record is written before its hold is removed. */
-    List<InterimName> readInterims() throws IOException {
-        return Stream.concat(names.stream().map(InterimName::of), listInterimRecords().stream())
+    List<InterimRecordName> readInterims() throws IOException {
+        return Stream.concat(names.stream().map(InterimRecordName::of), listInterimRecords().stream())
                 .toList();
     }
 
-    private List<InterimName> listInterimRecords() throws IOException {
-        return repository.records().list(InterimName.class, InterimName.prefix(writer));
+    private List<InterimRecordName> listInterimRecords() throws IOException {
+        return repository.records().list(InterimRecordName.class, InterimRecordName.prefix(writer));
     }
 
     /** Returns all backups of the writer with their holds and losses. */
-    List<WriterBackup> applyTo(List<WriterBackup> backups, List<InterimName> interims) {
+    List<WriterBackup> applyTo(List<WriterBackup> backups, List<InterimRecordName> interims) {
         NavigableSet<Long> active = sequences(
                 names.stream().filter(hold -> !hasExpired(hold, backups)).toList());
         return backups.stream()
@@ -101,7 +101,7 @@ public final class Holds {
                         Optional.ofNullable(active.ceiling(backup.sequence())),
                         interims.stream()
                                 .filter(interim -> interim.includes(backup.sequence()))
-                                .map(InterimName::sequence)
+                                .map(InterimRecordName::sequence)
                                 .max(Comparator.naturalOrder())))
                 .toList();
     }
@@ -136,7 +136,7 @@ public final class Holds {
                     // Beside a hold without a restore, a record would tell the tool that the later loss is restored
                     // too.
                     if (!names.contains(new HoldName(hold.writer(), hold.sequence(), Optional.empty()))) {
-                        write(InterimName.of(hold));
+                        write(InterimRecordName.of(hold));
                     }
                 } catch (StoreFullException e) {
                     return; // The expired hold tells the same, and the cleanup that follows may make room.
@@ -152,17 +152,17 @@ public final class Holds {
 
     /** Records that the backups from one sequence number to another are interim ones. */
     public void addInterim(long first, long last) throws IOException {
-        write(new InterimName(writer.encoded(), first - 1, last));
+        write(new InterimRecordName(writer.encoded(), first - 1, last));
     }
 
-    private void write(InterimName interim) throws IOException {
+    private void write(InterimRecordName interim) throws IOException {
         repository
                 .records()
                 .write(interim, JsonWriter.object(json -> json.field("format_version", INTERIM_FORMAT_VERSION)));
     }
 
     /**
-     * Records a {@linkplain LastTables complete} restore in the holds from a sequence number on.
+     * Records a {@linkplain LastKnownTables complete} restore in the holds from a sequence number on.
      *
      * <p>If a table was gone before the loss, the hold stays as it is for the last copies of that table. An interim record then tells
      * the tool that later backups are real.
@@ -180,7 +180,7 @@ public final class Holds {
                 repository.records().write(restored, new byte[0]);
                 repository.records().remove(List.of(hold));
             } else {
-                write(InterimName.of(restored));
+                write(InterimRecordName.of(restored));
             }
         }
     }
@@ -190,19 +190,19 @@ public final class Holds {
      * stay in doubt, since the operator speaks only of the present notice.
      */
     public void release() throws IOException {
-        List<InterimName> records = listInterimRecords();
+        List<InterimRecordName> records = listInterimRecords();
         NavigableSet<Long> losses = sequences();
         records.stream()
-                .map(InterimName::sequence)
+                .map(InterimRecordName::sequence)
                 .max(Comparator.naturalOrder())
                 .filter(newest -> losses.ceiling(newest) == null)
                 .ifPresent(losses::add);
-        List<InterimName> released = records.stream()
+        List<InterimRecordName> released = records.stream()
                 .filter(interim -> losses.contains(interim.sequence()) && interim.restored() > interim.sequence())
                 .toList();
         if (released.size() < records.size()) {
             // A record without backups, so that a repeated request does not take an earlier loss for the latest one.
-            write(new InterimName(writer.encoded(), losses.last(), losses.last()));
+            write(new InterimRecordName(writer.encoded(), losses.last(), losses.last()));
         }
         repository.records().remove(released);
         repository.records().remove(names);

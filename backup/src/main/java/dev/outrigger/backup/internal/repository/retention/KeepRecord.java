@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.names.KeepRecordName;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Records;
+import dev.outrigger.backup.internal.repository.RecordFiles;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.json.JsonFormatException;
@@ -30,7 +30,7 @@ record KeepRecord(KeepRecordName name, Map<KeepSetting, String> values) {
     /** Reads the newest generation. */
     static KeepRecord read(BackupRepository repository, WriterName writer, RuleName rule)
             throws IOException, UnreadableKeepRecordException {
-        Records records = repository.records();
+        RecordFiles records = repository.records();
         List<KeepRecordName> generations = records.list(KeepRecordName.class, KeepRecordName.prefix(writer, rule));
         if (generations.isEmpty()) {
             return new KeepRecord(new KeepRecordName(writer.encoded(), rule.value(), 0), Map.of());

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.Ownership.Standing;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.TableName;
@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
  *
  * <p>The backups of a {@linkplain HoldName hold} count by themselves too, and the newest good one of them stays.
  *
- * <p>A backup with a {@link SoundCopy} stays.
+ * <p>A backup with a {@link CopyBeforeChange} stays.
  *
  * <p>Order comes from sequence numbers. Dates matter only to the calendar. Stateless.
  */
@@ -116,7 +116,7 @@ public final class Retention {
                 decisions.put(backup.id(), new Keep(withoutRule(backup.rule())));
                 continue;
             }
-            Optional<String> untilReleased = backup.soundCopy()
+            Optional<String> untilReleased = backup.copyBeforeChange()
                     .map(copy -> copy.reason() + ". It stays until you remove their records, which "
                             + Repositories.withLocation(names.adminRequest("GET", "/changed-files"), location)
                             + " lists")
@@ -220,7 +220,8 @@ public final class Retention {
                 .forEach((id, reason) ->
                         reasons.put(id, reason + " among the backups that this node's present data has not made"));
         reasons.putAll(held(newestFirst));
-        newestFirst.forEach(backup -> backup.soundCopy().ifPresent(copy -> reasons.put(backup.id(), copy.reason())));
+        newestFirst.forEach(
+                backup -> backup.copyBeforeChange().ifPresent(copy -> reasons.put(backup.id(), copy.reason())));
         return reasons;
     }
 

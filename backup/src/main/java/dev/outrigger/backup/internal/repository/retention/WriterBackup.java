@@ -4,10 +4,10 @@ import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.HoldName;
-import dev.outrigger.backup.internal.format.names.InterimName;
+import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.context.Ownership.Standing;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership.Standing;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,8 +24,8 @@ import java.util.Set;
  * @param suspect whether its series has damage, and no verification has passed it. It may have the damaged piece, and no result that says so
  * @param storedAt when the store received the manifest, if the rule needs that
  * @param hold the sequence number of the first {@linkplain HoldName hold} that includes the backup
- * @param loss if it is an {@linkplain InterimName interim backup}, the sequence number of the last backup before that loss of a disk
- * @param soundCopy present if a change record keeps the backup
+ * @param loss if it is an {@linkplain InterimRecordName interim backup}, the sequence number of the last backup before that loss of a disk
+ * @param copyBeforeChange present if a change record keeps the backup
  * @param standing whether it belongs to the present data of the node
  */
 public record WriterBackup(
@@ -36,7 +36,7 @@ public record WriterBackup(
         Optional<Instant> storedAt,
         Optional<Long> hold,
         Optional<Long> loss,
-        Optional<SoundCopy> soundCopy,
+        Optional<CopyBeforeChange> copyBeforeChange,
         Standing standing) {
 
     public static final Comparator<WriterBackup> NEWEST_FIRST =
@@ -46,20 +46,21 @@ public record WriterBackup(
     WriterBackup without(Set<TableName> dropped) {
         BackupContents rest = contents.withTables(
                 tables().stream().filter(table -> !dropped.contains(table)).toList());
-        return new WriterBackup(rest, checks, damagedTables, suspect, storedAt, hold, loss, soundCopy, standing);
+        return new WriterBackup(rest, checks, damagedTables, suspect, storedAt, hold, loss, copyBeforeChange, standing);
     }
 
     WriterBackup withHold(Optional<Long> first, Optional<Long> latestLoss) {
         return new WriterBackup(
-                contents, checks, damagedTables, suspect, storedAt, first, latestLoss, soundCopy, standing);
+                contents, checks, damagedTables, suspect, storedAt, first, latestLoss, copyBeforeChange, standing);
     }
 
-    WriterBackup withSoundCopy(Optional<SoundCopy> copy) {
+    WriterBackup withCopyBeforeChange(Optional<CopyBeforeChange> copy) {
         return new WriterBackup(contents, checks, damagedTables, suspect, storedAt, hold, loss, copy, standing);
     }
 
     WriterBackup withStanding(Standing other) {
-        return new WriterBackup(contents, checks, damagedTables, suspect, storedAt, hold, loss, soundCopy, other);
+        return new WriterBackup(
+                contents, checks, damagedTables, suspect, storedAt, hold, loss, copyBeforeChange, other);
     }
 
     public BackupId id() {

@@ -5,21 +5,21 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.InterimName;
-import dev.outrigger.backup.internal.format.names.RepositoryFile.ManifestName;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.InterimRecordName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
@@ -50,8 +50,8 @@ public final class WriterBackups {
     private final BackupRepository repository;
     private final WriterName writer;
     private final WriterIndex index;
-    private final ListedManifests manifests;
-    private final KnownSummaries remembered;
+    private final ManifestBatchReader manifests;
+    private final BackupSummaryCache remembered;
     private final VerificationRecords verifications;
     private final List<WriterBackup> backups = new ArrayList<>();
 
@@ -65,7 +65,7 @@ public final class WriterBackups {
     /** Whether each series with an unverified backup was marked as damaged when the backups were read. */
     private final Map<SeriesId, Boolean> marks = new ConcurrentHashMap<>();
 
-    private final NavigableMap<Long, SeriesFile.Member> membersBySequence = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, SeriesMarkName.Member> membersBySequence = new ConcurrentSkipListMap<>();
 
     /** One unverified backup of each series that has any. */
     private final Map<SeriesId, BackupId> unverifiedIn = new ConcurrentHashMap<>();
@@ -74,7 +74,7 @@ public final class WriterBackups {
 
     private Optional<Holds> holds = Optional.empty();
 
-    private List<InterimName> interims = List.of();
+    private List<InterimRecordName> interims = List.of();
 
     private List<ChangeRecordName> changes = List.of();
 
@@ -86,16 +86,16 @@ public final class WriterBackups {
     private boolean needsTimes;
     private boolean isFresh = true;
 
-    private record Listed(IndexEntry entry, ListedManifests.Entry manifest) {}
+    private record Listed(WriterIndexEntry entry, ManifestBatchReader.Entry manifest) {}
 
     /** Reads each manifest afresh. */
     public WriterBackups(BackupContext context, BackupRepository repository, WriterName writer) {
-        this(context, repository, writer, new KnownSummaries());
+        this(context, repository, writer, new BackupSummaryCache());
     }
 
     /** Reads only the manifests that have changed since they were remembered. A deletion must call {@link #readAfresh} first. */
     public WriterBackups(
-            BackupContext context, BackupRepository repository, WriterName writer, KnownSummaries remembered) {
+            BackupContext context, BackupRepository repository, WriterName writer, BackupSummaryCache remembered) {
         this.context = context;
         this.repository = repository;
         this.writer = writer;
@@ -130,11 +130,11 @@ public final class WriterBackups {
         boolean hasCalendar = rule.flatMap(RetentionRule::calendar).isPresent();
         // The index is read afterwards, so that it has each existing backup that a declaration names.
         dropped = Optional.of(DroppedTables.read(repository, writer, any -> true));
-        List<IndexEntry> entries = index.entries(writer);
-        Set<BackupId> ids = entries.stream().map(IndexEntry::id).collect(Collectors.toSet());
+        List<WriterIndexEntry> entries = index.entries(writer);
+        Set<BackupId> ids = entries.stream().map(WriterIndexEntry::id).collect(Collectors.toSet());
         // The holds are read after the index, since a hold is written before the first entry above it.
         repository.requests().all(() -> readHolds(hasCalendar), () -> results = verifications.of(ids));
-        Function<BackupId, ListedManifests.Entry> versions = manifests.listById(ids);
+        Function<BackupId, ManifestBatchReader.Entry> versions = manifests.listById(ids);
         listed = entries.stream()
                 .map(entry -> new Listed(entry, versions.apply(entry.id())))
                 .toList();
@@ -239,7 +239,7 @@ public final class WriterBackups {
      */
     public Map<BackupId, String> describe(
             Optional<RetentionRule> rule,
-            List<IndexEntry> entries,
+            List<WriterIndexEntry> entries,
             Map<BackupId, VerificationHistory> knownResults,
             Map<BackupId, Summary> summaries)
             throws IOException {
@@ -256,7 +256,7 @@ public final class WriterBackups {
             readHolds(rule.get().calendar().isPresent());
             readChanges();
         }
-        for (IndexEntry entry : entries) {
+        for (WriterIndexEntry entry : entries) {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
         }
         return Retention.describe(rule, known(), context.names().get(), repository.location());
@@ -275,15 +275,15 @@ public final class WriterBackups {
 
     /** Returns the backups that {@link #read} has found. */
     public List<WriterBackup> known() {
-        Map<BackupId, SoundCopy> sound = SoundCopies.find(changes, backups);
-        Ownership ownership = writer.equals(context.writer()) ? context.ownership() : Ownership.OF_ALL;
+        Map<BackupId, CopyBeforeChange> sound = CopiesBeforeChange.find(changes, backups);
+        BackupOwnership ownership = writer.equals(context.writer()) ? context.ownership() : BackupOwnership.OF_ALL;
         boolean hasForeign = backups.stream()
                 .map(WriterBackup::contents)
                 .anyMatch(backup -> ownership.isForeign(backup.stamp(), backup.time()));
         List<WriterBackup> known = backups.stream()
                 .map(backup -> backup.withStanding(ownership.of(
                         backup.contents().stamp(), backup.contents().time(), hasForeign)))
-                .map(backup -> backup.withSoundCopy(Optional.ofNullable(sound.get(backup.id()))))
+                .map(backup -> backup.withCopyBeforeChange(Optional.ofNullable(sound.get(backup.id()))))
                 .map(dropped.orElseThrow()::removeFrom)
                 .toList();
         return holds.map(read -> read.applyTo(known, interims)).orElse(known);
@@ -305,15 +305,15 @@ public final class WriterBackups {
                 .flatMap(now -> now.results().stream())
                 .filter(name -> name.outcome() == Outcome.DAMAGED)
                 .filter(name -> !checks(name.id()).results().contains(name))
-                .map(VerificationName::id)
+                .map(VerificationRecordName::id)
                 .min(Comparator.naturalOrder());
     }
 
     /** Returns the newest backup that is not known to be damaged. Reads no other manifest than is necessary. */
     public Optional<BackupId> newestGood() throws IOException {
-        List<IndexEntry> entries = index.entries(writer);
+        List<WriterIndexEntry> entries = index.entries(writer);
         for (int i = entries.size() - 1; i >= 0; i--) {
-            IndexEntry entry = entries.get(i);
+            WriterIndexEntry entry = entries.get(i);
             Optional<BackupContents> backup =
                     repository.manifests().readableBackup(entry.id()).map(BackupContents::of);
             if (backup.isPresent()
@@ -326,7 +326,7 @@ public final class WriterBackups {
     }
 
     /** Returns the newest incremental backup, after the backups were read. */
-    public Optional<SeriesFile.Member> newestMember() {
+    public Optional<SeriesMarkName.Member> newestMember() {
         return membersBySequence.isEmpty()
                 ? Optional.empty()
                 : Optional.of(membersBySequence.lastEntry().getValue());
@@ -345,7 +345,7 @@ public final class WriterBackups {
                 .toList();
     }
 
-    private Optional<Instant> storedAt(ListedManifests.Entry manifest) throws IOException, BadManifestException {
+    private Optional<Instant> storedAt(ManifestBatchReader.Entry manifest) throws IOException, BadManifestException {
         try {
             return repository.modifiedAt(new ManifestName(manifest.id()));
         } catch (StoreException e) {
@@ -357,13 +357,14 @@ public final class WriterBackups {
     }
 
     /** Returns empty for a tombstone. */
-    private Optional<Manifest> readManifest(ListedManifests.Entry manifest) throws IOException, BadManifestException {
+    private Optional<Manifest> readManifest(ManifestBatchReader.Entry manifest)
+            throws IOException, BadManifestException {
         return manifests
                 .readOrMalformed(manifest)
                 .filter(found -> found.status().isBackup());
     }
 
-    private Optional<Summary> readSummary(ListedManifests.Entry manifest, Optional<Instant> stored)
+    private Optional<Summary> readSummary(ManifestBatchReader.Entry manifest, Optional<Instant> stored)
             throws IOException, BadManifestException {
         Optional<BackupContents> backup = readManifest(manifest).map(BackupContents::of);
         if (backup.isEmpty()) {
@@ -381,14 +382,14 @@ public final class WriterBackups {
         return tableNames.computeIfAbsent(name, same -> same);
     }
 
-    private Optional<WriterBackup> backup(IndexEntry entry, Optional<Summary> stored) throws IOException {
+    private Optional<WriterBackup> backup(WriterIndexEntry entry, Optional<Summary> stored) throws IOException {
         Optional<Summary> found = stored.filter(summary -> summary.contents().isIndexedAs(writer, entry));
         if (found.isEmpty()) {
             return Optional.empty();
         }
         Summary summary = found.get();
         Optional<SeriesId> series = summary.contents().series();
-        series.ifPresent(id -> membersBySequence.put(entry.sequence(), new SeriesFile.Member(id, entry.id())));
+        series.ifPresent(id -> membersBySequence.put(entry.sequence(), new SeriesMarkName.Member(id, entry.id())));
         VerificationHistory checks = checks(entry.id());
         Optional<SeriesId> unverified = checks.unverifiedSeries(summary.contents());
         boolean suspect = unverified.isPresent() && isDamaged(unverified.get(), entry.id());
@@ -401,7 +402,7 @@ public final class WriterBackups {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Ownership.Standing.OWN));
+                BackupOwnership.Standing.OWN));
     }
 
     private boolean isDamaged(SeriesId series, BackupId unverified) throws IOException {

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.repository.series;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.repository.Answer;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ParallelResult;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
@@ -37,7 +37,7 @@ public final class BaseCache implements AutoCloseable {
     private final boolean outlivesBackups;
 
     /** One attempt at a backup in one series. */
-    public record Key(Location location, SeriesFile.Member member, String attemptId) {}
+    public record Key(Location location, SeriesMarkName.Member member, String attemptId) {}
 
     private record Entry(Function<BackupRepository, Optional<SeriesBases>> bases, PieceListing readable) {}
 
@@ -49,7 +49,7 @@ public final class BaseCache implements AutoCloseable {
         this.outlivesBackups = outlivesBackups;
     }
 
-    /** Returns the bases for a backup. Its member file must have been written: a {@link Sweep} relies on that order. */
+    /** Returns the bases for a backup. Its member file must have been written: a {@link PieceSweep} relies on that order. */
     public SeriesBases get(Key key, BackupRepository repository, BackupContext context, JobControl control)
             throws IOException {
         SeriesId series = key.member().series();
@@ -58,7 +58,7 @@ public final class BaseCache implements AutoCloseable {
             return known.get();
         }
         PieceListing readable = new PieceListing(context.pieces().spoolDirectory());
-        Answer<BaseSearch> search = new Answer<>(() -> begin(key.member(), repository, context));
+        ParallelResult<BaseSearch> search = new ParallelResult<>(() -> begin(key.member(), repository, context));
         try {
             repository.requests().all(search, () -> repository.pieces().listReadable(series, readable, control));
         } catch (IOException | RuntimeException | Error e) {
@@ -87,10 +87,10 @@ public final class BaseCache implements AutoCloseable {
     }
 
     /** The index tells the order of the members. Those that it lacks are deleted. */
-    private static BaseSearch begin(SeriesFile.Member own, BackupRepository repository, BackupContext context)
+    private static BaseSearch begin(SeriesMarkName.Member own, BackupRepository repository, BackupContext context)
             throws IOException {
-        Set<SeriesFile.Member> members = new HashSet<>();
-        List<IndexEntry> index = new ArrayList<>();
+        Set<SeriesMarkName.Member> members = new HashSet<>();
+        List<WriterIndexEntry> index = new ArrayList<>();
         repository
                 .requests()
                 .all(
@@ -99,8 +99,8 @@ public final class BaseCache implements AutoCloseable {
         members.remove(own);
         Collections.reverse(index);
         List<BackupId> backups = index.stream()
-                .map(IndexEntry::id)
-                .filter(id -> members.contains(new SeriesFile.Member(own.series(), id)))
+                .map(WriterIndexEntry::id)
+                .filter(id -> members.contains(new SeriesMarkName.Member(own.series(), id)))
                 .toList();
         BaseSearch search = new BaseSearch(own.series(), context.nodeId(), backups);
         if (!backups.isEmpty()) {

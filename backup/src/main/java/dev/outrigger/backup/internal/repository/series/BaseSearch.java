@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.repository.series;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.format.manifest.Stamp;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
@@ -91,7 +91,7 @@ final class BaseSearch {
     private void add(Manifest backup) {
         knowsAllTables |= backup.origin()
                 .flatMap(BackupOrigin::stamp)
-                .filter(Stamp::ofAllTables)
+                .filter(LineageStamp::ofAllTables)
                 .isPresent();
         for (ManifestTable table : backup.tables()) {
             (table.status() == TableStatus.COMPLETED ? completed : failed).add(table.name());

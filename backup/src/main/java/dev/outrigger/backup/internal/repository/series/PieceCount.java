@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.repository.series;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.RunId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import java.io.IOException;
@@ -16,15 +16,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * What one listing tells about the series of a new backup. A {@link Sweep} would also read the manifest of each member.
+ * What one listing tells about the series of a new backup. A {@link PieceSweep} would also read the manifest of each member.
  *
  * @param bytes the total length of the pieces of the series
  * @param needsSweep whether attempts at the backup may have left pieces or unfinished writes
  */
 public record PieceCount(long bytes, boolean needsSweep) {
 
-    public static PieceCount of(BackupRepository repository, SeriesFile.Member backup) throws IOException {
-        Set<RunId> used = usedRuns(repository, backup.id());
+    public static PieceCount of(BackupRepository repository, SeriesMarkName.Member backup) throws IOException {
+        Set<PieceGroupId> used = usedRuns(repository, backup.id());
         PieceStore pieces = repository.pieces();
         AtomicLong bytes = new AtomicLong();
         AtomicBoolean hasUnused = new AtomicBoolean();
@@ -38,10 +38,12 @@ public record PieceCount(long bytes, boolean needsSweep) {
         return new PieceCount(
                 bytes.get(),
                 hasUnused.get()
-                        || pieces.unfinished().stream().map(Sweep::writerOf).anyMatch(Optional.of(backup)::equals));
+                        || pieces.unfinished().stream()
+                                .map(PieceSweep::writerOf)
+                                .anyMatch(Optional.of(backup)::equals));
     }
 
-    private static Set<RunId> usedRuns(BackupRepository repository, BackupId id) throws IOException {
+    private static Set<PieceGroupId> usedRuns(BackupRepository repository, BackupId id) throws IOException {
         try {
             return repository.manifests().readOrMalformed(id).stream()
                     .flatMap(Manifest::runs)

@@ -5,13 +5,13 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -50,7 +50,7 @@ public final class Series {
     /** A shard that cannot be restored, and why. */
     public record DamagedShard(ManifestShard shard, Damage damage) {}
 
-    Set<SeriesFile.Member> members() throws IOException {
+    Set<SeriesMarkName.Member> members() throws IOException {
         return pieces.members(List.of(id));
     }
 
@@ -68,7 +68,7 @@ public final class Series {
                 throw e;
             }
         }
-        for (IndexEntry entry : repository.index().entries(writer)) {
+        for (WriterIndexEntry entry : repository.index().entries(writer)) {
             if (!ids.contains(entry.id()) && isOfSeries(entry.id())) {
                 ids.add(entry.id());
             }
@@ -107,14 +107,14 @@ public final class Series {
      * younger than a member file. The backups count too, because the period of a bucket can become shorter while one is written.
      */
     public Optional<Instant> lockedUntil() throws IOException {
-        Set<SeriesFile.Member> members = members();
+        Set<SeriesMarkName.Member> members = members();
         ParallelRequests requests = repository.requests();
         List<Optional<Instant>> dates = new ArrayList<>(requests.map(
                 members,
-                (SeriesFile.Member member) -> pieces.find(member).flatMap(ObjectStore.Protection::lockedUntil)));
-        ListedManifests manifests = repository.listedManifests();
+                (SeriesMarkName.Member member) -> pieces.find(member).flatMap(ObjectStore.Protection::lockedUntil)));
+        ManifestBatchReader manifests = repository.listedManifests();
         manifests.forEachBatch(
-                manifests.list(members.stream().map(SeriesFile.Member::id).toList()),
+                manifests.list(members.stream().map(SeriesMarkName.Member::id).toList()),
                 JobControl.NONE,
                 batch -> batch.stream()
                         .flatMap(result -> result.manifest().filter(this::isOwnBackup).stream())

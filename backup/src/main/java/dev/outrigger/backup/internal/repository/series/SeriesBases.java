@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository.series;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
@@ -30,7 +30,7 @@ public final class SeriesBases {
 
     /** Returns the base of a shard, if it has one. */
     public Optional<ManifestShard> of(TableName table, int shard) throws IOException {
-        return StoreWatch.current().call(() -> find(table, shard));
+        return StoreWaitTracker.current().call(() -> find(table, shard));
     }
 
     /** Holds the lock while it asks the store, so that shards which begin together do not each read the same manifest. */

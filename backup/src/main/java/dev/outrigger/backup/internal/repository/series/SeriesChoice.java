@@ -7,14 +7,14 @@ import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.RepositoryFile;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.repository.Answer;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ParallelResult;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -57,7 +57,7 @@ public final class SeriesChoice {
      */
     private record State(
             SeriesId series,
-            Set<SeriesFile.Member> members,
+            Set<SeriesMarkName.Member> members,
             Set<BackupId> decided,
             boolean isDamaged,
             Optional<Instant> lockedUntil) {}
@@ -88,7 +88,7 @@ public final class SeriesChoice {
      * @param earlier the series of an earlier attempt with the same recipients
      * @param index of the writer
      */
-    public SeriesId choose(RuleName rule, int length, Optional<SeriesId> earlier, List<IndexEntry> index)
+    public SeriesId choose(RuleName rule, int length, Optional<SeriesId> earlier, List<WriterIndexEntry> index)
             throws IOException {
         if (earlier.isPresent()) {
             return continueUnless(earlier.get(), whyUnsafe(look(earlier.get(), () -> {})));
@@ -103,10 +103,10 @@ public final class SeriesChoice {
         if (series.isEmpty()) {
             return begin("there is no incremental backup of retention rule " + rule + " to continue");
         }
-        SeriesFile.Member last =
-                new SeriesFile.Member(series.get(), newest.orElseThrow().id());
-        Answer<Optional<ObjectStore.Protection>> member =
-                new Answer<>(() -> repository.pieces().find(last));
+        SeriesMarkName.Member last =
+                new SeriesMarkName.Member(series.get(), newest.orElseThrow().id());
+        ParallelResult<Optional<ObjectStore.Protection>> member =
+                new ParallelResult<>(() -> repository.pieces().find(last));
         State state = look(series.get(), member);
         Optional<String> reason = whyEnded(state, newest.orElseThrow(), member.get(), length);
         return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(state));
@@ -114,20 +114,22 @@ public final class SeriesChoice {
 
     /** Asks the store about a series, with requests whose number does not depend on its length. */
     private State look(SeriesId series, IoAction meanwhile) throws IOException {
-        Answer<Set<SeriesFile.Member>> members = new Answer<>(() -> new Series(repository, series).members());
-        Answer<Boolean> hasMark = new Answer<>(() -> repository.hasEnded(series));
-        Answer<Optional<Instant>> lockedUntil =
-                new Answer<>(() -> repository.lockedUntil(new RepositoryFile.LockName(id)));
+        ParallelResult<Set<SeriesMarkName.Member>> members =
+                new ParallelResult<>(() -> new Series(repository, series).members());
+        ParallelResult<Boolean> hasMark = new ParallelResult<>(() -> repository.hasEnded(series));
+        ParallelResult<Optional<Instant>> lockedUntil =
+                new ParallelResult<>(() -> repository.lockedUntil(new RepositoryFileName.LockName(id)));
         repository.requests().all(members, meanwhile, hasMark, lockedUntil);
-        Set<BackupId> ids = members.get().stream().map(SeriesFile.Member::id).collect(Collectors.toSet());
+        Set<BackupId> ids =
+                members.get().stream().map(SeriesMarkName.Member::id).collect(Collectors.toSet());
         Set<BackupId> decided = new HashSet<>();
         boolean isDamaged = hasMark.get();
-        for (RepositoryFile file : repository.records().filesOf(ids)) {
-            if (file instanceof RepositoryFile.ManifestName manifest) {
+        for (RepositoryFileName file : repository.records().filesOf(ids)) {
+            if (file instanceof RepositoryFileName.ManifestName manifest) {
                 decided.add(manifest.id());
-            } else if (file instanceof VerificationName result && ids.contains(result.id())) {
+            } else if (file instanceof VerificationRecordName result && ids.contains(result.id())) {
                 // The store may have taken the result of a verification, and refused or lost the mark.
-                isDamaged |= result.outcome() == VerificationName.Outcome.DAMAGED;
+                isDamaged |= result.outcome() == VerificationRecordName.Outcome.DAMAGED;
             }
         }
         return new State(series, members.get(), decided, isDamaged, lockedUntil.get());
@@ -152,7 +154,7 @@ public final class SeriesChoice {
         return series;
     }
 
-    private Optional<Manifest> newest(RuleName rule, List<IndexEntry> entries)
+    private Optional<Manifest> newest(RuleName rule, List<WriterIndexEntry> entries)
             throws IOException, BadManifestException {
         for (int i = entries.size() - 1; i >= Math.max(0, entries.size() - MAX_SEARCHED); i--) {
             long sequence = entries.get(i).sequence();
@@ -176,8 +178,8 @@ public final class SeriesChoice {
     private Optional<String> whyEnded(State state, Manifest newest, Optional<ObjectStore.Protection> member, int length)
             throws IOException {
         SeriesId series = state.series();
-        Set<SeriesFile.Member> members = state.members();
-        if (!members.contains(new SeriesFile.Member(series, newest.id()))) {
+        Set<SeriesMarkName.Member> members = state.members();
+        if (!members.contains(new SeriesMarkName.Member(series, newest.id()))) {
             withLostFile = Optional.of(series);
         }
         if (members.size() >= length) {
@@ -191,7 +193,7 @@ public final class SeriesChoice {
         }
         // An older release may have freed the id. A paused sweep could then take the new pieces for those of the
         // deleted backup.
-        if (members.contains(new SeriesFile.Member(series, id))) {
+        if (members.contains(new SeriesMarkName.Member(series, id))) {
             return Optional.of("has had a backup with this id");
         }
         if (member.isEmpty()) {
@@ -221,7 +223,7 @@ public final class SeriesChoice {
 
     /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */
     private Optional<String> whyPinned(State state) throws IOException {
-        for (SeriesFile.Member member : state.members()) {
+        for (SeriesMarkName.Member member : state.members()) {
             if (!state.decided().contains(member.id())
                     && repository.stat(new BackupNames(member.id()).manifest()).isEmpty()
                     && mayNeverEnd(member)) {
@@ -231,14 +233,14 @@ public final class SeriesChoice {
                         "The unfinished backup " + name + " keeps the unused data of its series from being removed,"
                                 + " so this backup begins a new series. Unless another process is still writing " + name
                                 + ", send "
-                                + new IdleWriter(repository, member.id()).abortRequest(context));
+                                + new IdleWriterCheck(repository, member.id()).abortRequest(context));
                 return Optional.of("has the unfinished backup " + name + ", which may never end");
             }
         }
         return Optional.empty();
     }
 
-    private boolean mayNeverEnd(SeriesFile.Member member) throws IOException {
+    private boolean mayNeverEnd(SeriesMarkName.Member member) throws IOException {
         if (repository
                 .locks()
                 .readOrMalformed(member.id())
@@ -248,9 +250,9 @@ public final class SeriesChoice {
             return true;
         }
         // The own lock file tells the time of the store.
-        Optional<Instant> now = repository.modifiedAt(new RepositoryFile.LockName(id));
+        Optional<Instant> now = repository.modifiedAt(new RepositoryFileName.LockName(id));
         return now.isPresent()
-                && new IdleWriter(repository, member.id())
+                && new IdleWriterCheck(repository, member.id())
                         .since(Optional.of(member.series()), now.get())
                         .isPresent();
     }
@@ -261,7 +263,7 @@ public final class SeriesChoice {
             return Optional.of("has a damaged backup");
         }
         // The lock file tells the time and the period of the bucket. The clock of this node does not matter.
-        RepositoryFile lock = new RepositoryFile.LockName(id);
+        RepositoryFileName lock = new RepositoryFileName.LockName(id);
         Optional<Instant> end = state.lockedUntil();
         Optional<Instant> now = end.isPresent() ? repository.modifiedAt(lock) : Optional.empty();
         if (end.isEmpty() || now.isEmpty()) {

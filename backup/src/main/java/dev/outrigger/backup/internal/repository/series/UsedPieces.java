@@ -6,11 +6,11 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ListedManifests;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds out for a {@link Sweep} which pieces of some series are in use: first the runs from the manifests, and then single pieces from the
+ * Finds out for a {@link PieceSweep} which pieces of some series are in use: first the runs from the manifests, and then single pieces from the
  * lists. Whatever cannot be read keeps its runs whole. That holds even if its backup is deleted by now, since a writer that has begun meanwhile
  * may have it as its base. Used by one thread, once.
  */
@@ -38,7 +38,7 @@ final class UsedPieces {
     private static final int MAX_OPEN_LISTS = 16;
 
     private final BackupRepository repository;
-    private final Function<BackupId, ListedManifests.Entry> entries;
+    private final Function<BackupId, ManifestBatchReader.Entry> entries;
     private final JobControl control;
     private final Map<SeriesId, SeriesUse> uses = new LinkedHashMap<>();
 
@@ -57,7 +57,7 @@ final class UsedPieces {
 
     UsedPieces(
             BackupRepository repository,
-            Function<BackupId, ListedManifests.Entry> entries,
+            Function<BackupId, ManifestBatchReader.Entry> entries,
             JobControl control,
             long seed) {
         this.entries = entries;
@@ -68,7 +68,7 @@ final class UsedPieces {
     }
 
     /** Adds the manifest or tombstone of a member. */
-    void add(SeriesFile.Member member, Manifest decided) {
+    void add(SeriesMarkName.Member member, Manifest decided) {
         if (decided.status().isBackup()) {
             decided.runs().forEach(run -> runs.add(run.value()));
             if (decided.series().equals(Optional.of(member.series()))) { // It may have begun again in another one.
@@ -79,16 +79,16 @@ final class UsedPieces {
         }
     }
 
-    void addDeleted(SeriesFile.Member member) {
+    void addDeleted(SeriesMarkName.Member member) {
         useOf(member).addDeleted();
     }
 
-    private SeriesUse useOf(SeriesFile.Member member) {
+    private SeriesUse useOf(SeriesMarkName.Member member) {
         return uses.computeIfAbsent(member.series(), SeriesUse::new);
     }
 
     /** Chooses the series whose lists are read, after all manifests were added. */
-    void choose(ListReading reading, Set<SeriesId> stopped) {
+    void choose(SweepReadPolicy reading, Set<SeriesId> stopped) {
         for (SeriesUse use : uses.values()) {
             if (!stopped.contains(use.series()) && reading.isDue(use)) {
                 marked.add(use.series());
@@ -97,10 +97,10 @@ final class UsedPieces {
     }
 
     /** Reads the lists of the chosen series, and marks their pieces. */
-    void mark(PieceMarks marks) throws IOException {
+    void mark(PieceBitSet marks) throws IOException {
         for (SeriesUse use : uses.values()) {
             if (marked.contains(use.series())) {
-                List<ListedManifests.Entry> backups =
+                List<ManifestBatchReader.Entry> backups =
                         use.tokens().keySet().stream().map(entries).toList();
                 repository.listedManifests().forEachBatch(backups, control, batch -> mark(use, batch, marks));
             }
@@ -108,9 +108,9 @@ final class UsedPieces {
     }
 
     /** Gives the series up if a manifest has changed. Its runs are known then only as some of those that the series uses. */
-    private void mark(SeriesUse use, List<ListedManifests.Result> readAgain, PieceMarks marks) throws IOException {
+    private void mark(SeriesUse use, List<ManifestBatchReader.Result> readAgain, PieceBitSet marks) throws IOException {
         List<ShardList> lists = new ArrayList<>();
-        for (ListedManifests.Result read : readAgain) {
+        for (ManifestBatchReader.Result read : readAgain) {
             Optional<Manifest> same = read.manifest()
                     .filter(found -> found.status().isBackup()
                             && found.token().equals(use.tokens().get(read.id())));
@@ -142,7 +142,7 @@ final class UsedPieces {
     }
 
     /** Returns why the list is unusable, if it is. Its marks then only keep more. Called by several threads. */
-    private Optional<String> mark(PieceStore pieces, ManifestShard shard, PieceMarks marks) throws IOException {
+    private Optional<String> mark(PieceStore pieces, ManifestShard shard, PieceBitSet marks) throws IOException {
         control.throwIfStopped();
         try (PieceList list = pieces.listUnchecked(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
@@ -161,7 +161,7 @@ final class UsedPieces {
     }
 
     /** Returns false only if no backup can use a piece that the marks cover. */
-    boolean mayBeUsed(PieceName piece, PieceMarks marks) {
+    boolean mayBeUsed(PieceName piece, PieceBitSet marks) {
         String run = piece.run().value();
         return marked.contains(piece.series())
                 ? marks.contains(piece) || wholeRuns.mayContain(run)

@@ -97,13 +97,13 @@ class FileIdentityTest {
         assertThat(endsOfPage(1).hash()).isNotEqualTo(endsOfPage(2).hash());
     }
 
-    private static FileEnds endsOfPage(int fill) throws IOException {
-        byte[] page = new byte[FileEnds.END_BYTES];
+    private static FileHeadAndTail endsOfPage(int fill) throws IOException {
+        byte[] page = new byte[FileHeadAndTail.END_BYTES];
         Arrays.fill(page, (byte) fill);
         CRC32C checksum = new CRC32C();
         checksum.update(page, 0, page.length - 4);
         ByteBuffer.wrap(page).order(ByteOrder.LITTLE_ENDIAN).putInt(page.length - 4, (int) checksum.getValue());
-        return FileEnds.read(new ByteArrayInputStream(page), page.length);
+        return FileHeadAndTail.read(new ByteArrayInputStream(page), page.length);
     }
 
     @Test

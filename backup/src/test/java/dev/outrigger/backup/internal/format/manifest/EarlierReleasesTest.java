@@ -9,8 +9,8 @@ import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import java.time.Instant;
@@ -79,7 +79,7 @@ class EarlierReleasesTest {
     @ParameterizedTest
     @EnumSource
     void theyIgnoreOnlyTheResultOfAVerificationWithoutTheKey(Outcome outcome) {
-        String name = new VerificationName(ID, outcome, Instant.EPOCH, "0".repeat(16))
+        String name = new VerificationRecordName(ID, outcome, Instant.EPOCH, "0".repeat(16))
                 .file()
                 .value();
 

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.format.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.MarkerName.Kind;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.time.Instant;
@@ -37,8 +37,8 @@ class MarkerNameTest {
             assertThat(BackupNames.idOfManifest(name.file())).isEmpty();
             assertThat(BackupNames.idOfLock(name.file())).isEmpty();
             assertThat(DataFileName.of(name.file())).isEmpty();
-            assertThat(VerificationName.of(name.file())).isEmpty();
-            assertThat(IndexEntry.parse(name.file())).isEmpty();
+            assertThat(VerificationRecordName.of(name.file())).isEmpty();
+            assertThat(WriterIndexEntry.parse(name.file())).isEmpty();
         }
     }
 
@@ -47,7 +47,7 @@ class MarkerNameTest {
         String marker = "b1-cluster-restore-" + KEY;
         for (String id : List.of("b1", marker)) {
             BackupNames names = new BackupNames(new BackupId(id));
-            ObjectName verification = VerificationName.create(
+            ObjectName verification = VerificationRecordName.create(
                             new BackupId(id), Outcome.VERIFIED, Instant.EPOCH, new Random(1))
                     .file();
             for (TableName table :

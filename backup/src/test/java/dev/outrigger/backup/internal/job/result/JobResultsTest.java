@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.job.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.format.manifest.Increment;
+import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
@@ -64,7 +64,7 @@ class JobResultsTest {
     void everyCounterIsWrittenReadAndDescribed() {
         Map<BackupStatistic, Long> counts = BackupStatistic.zeros();
         counts.replaceAll((statistic, zero) -> 7L);
-        Increment increment = new Increment(new SeriesId("xkrnyw952pxl"), 9, 4);
+        IncrementalSummary increment = new IncrementalSummary(new SeriesId("xkrnyw952pxl"), 9, 4);
         BackupOutcome outcome = new BackupOutcome(ID, List.of(), List.of(), Optional.empty(), Optional.of(increment));
 
         TaskResult stored = stored(BackupResult.of(outcome, JOB, counts).encode());

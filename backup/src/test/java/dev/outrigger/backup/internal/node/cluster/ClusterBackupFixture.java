@@ -21,7 +21,7 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.BackupSource;
@@ -98,7 +98,7 @@ final class ClusterBackupFixture {
                 new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
                 LibraryNames::unchanged,
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
     }
 
     /** Returns the context of a member that still assumes that it leads the requested shards. */

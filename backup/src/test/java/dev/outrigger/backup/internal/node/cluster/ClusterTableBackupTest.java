@@ -16,9 +16,9 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.format.names.RunId;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
@@ -179,7 +179,7 @@ class ClusterTableBackupTest {
 
         fixture.coordinator(FaultInjector.none()).run();
 
-        assertThat(fixture.backup.manifest().orElseThrow().runs().map(RunId::value))
+        assertThat(fixture.backup.manifest().orElseThrow().runs().map(PieceGroupId::value))
                 .hasSize(4)
                 .noneMatch(run -> written.get(0).value().contains(run))
                 .anyMatch(run -> written.get(1).value().contains(run));
@@ -353,7 +353,7 @@ class ClusterTableBackupTest {
                 repository(fixture.sharedStore),
                 fixture.control,
                 ReusableShards.of(List.of()),
-                new LastLock());
+                new LastReadLock());
         assertThatThrownBy(backup::run)
                 .isInstanceOf(BackupConflictException.class)
                 .hasMessageContaining("finds no lock file that lets it write");

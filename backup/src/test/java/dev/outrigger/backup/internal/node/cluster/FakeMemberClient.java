@@ -39,7 +39,7 @@ final class FakeMemberClient implements MemberClient {
 
     private final ClusterBackupFixture fixture;
     private final Map<NodeAddress, FaultInjector> faults = new HashMap<>();
-    private final Map<NodeAddress, LastLock> lastLocks = new HashMap<>();
+    private final Map<NodeAddress, LastReadLock> lastLocks = new HashMap<>();
     private final Set<NodeAddress> dead = new HashSet<>();
     private final Map<String, Job> jobs = new LinkedHashMap<>();
     private final List<String> canceledMembers = new ArrayList<>();
@@ -189,7 +189,7 @@ final class FakeMemberClient implements MemberClient {
                     repository(store),
                     new RecordingControl(),
                     earlier(job),
-                    lastLocks.computeIfAbsent(job.member, any -> new LastLock()));
+                    lastLocks.computeIfAbsent(job.member, any -> new LastReadLock()));
             try {
                 job.progress = new Done(backup.run());
             } finally {

@@ -81,7 +81,7 @@ class SleepingMemberTest {
                                             repository(store),
                                             new RecordingControl(),
                                             ReusableShards.of(List.of()),
-                                            new LastLock())
+                                            new LastReadLock())
                                     .run();
                             end.complete("done");
                         } catch (Exception e) {

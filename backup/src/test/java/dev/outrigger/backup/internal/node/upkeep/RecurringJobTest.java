@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.node.upkeep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.job.MaintenanceRequest;
-import dev.outrigger.backup.internal.job.RehearsalTask;
+import dev.outrigger.backup.internal.job.StoredBackupRequest;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
@@ -31,22 +31,22 @@ class RecurringJobTest {
     private static final RecurringJob DAILY = RecurringJob.of(
                     new BackupPolicies(List.of(BackupPolicy.at(AT.toString()).proveEvery(Duration.ofDays(1)))))
             .get(0);
-    private static final MaintenanceRequest SCHEDULED = new MaintenanceRequest.All(AT, false);
-    private static final MaintenanceRequest REQUESTED = new MaintenanceRequest.One(AT, new BackupId("b1"), false);
+    private static final StoredBackupRequest SCHEDULED = new StoredBackupRequest.All(AT, false);
+    private static final StoredBackupRequest REQUESTED = new StoredBackupRequest.One(AT, new BackupId("b1"), false);
 
     private static Instant day(int number) {
         return Instant.EPOCH.plus(Duration.ofDays(number));
     }
 
-    private static Task job(int day, MaintenanceRequest request, TaskState state) {
+    private static Task job(int day, StoredBackupRequest request, TaskState state) {
         return job(day, request, state, TaskProgress.NONE);
     }
 
-    private static Task job(int day, MaintenanceRequest request, TaskState state, TaskProgress progress) {
+    private static Task job(int day, StoredBackupRequest request, TaskState state, TaskProgress progress) {
         return new Task(
                 new TaskId("00000000000" + day + "-0000-0000000000000000"),
                 1,
-                TaskRequest.of(RehearsalTask.TYPE, request.encode()),
+                TaskRequest.of(TestRestoreTask.TYPE, request.encode()),
                 state,
                 1,
                 0,
@@ -63,8 +63,8 @@ class RecurringJobTest {
                 Optional.of(day(day)).filter(any -> state.isFinal()));
     }
 
-    private static Optional<Stoppage> stoppage(List<Task> newestFirst, Instant settledUntil) {
-        return DAILY.stoppage(newestFirst, settledUntil, LibraryNames.unchanged());
+    private static Optional<UpkeepProblem> problem(List<Task> newestFirst, Instant settledUntil) {
+        return DAILY.problem(newestFirst, settledUntil, LibraryNames.unchanged());
     }
 
     private static Task failed(int day) {
@@ -73,15 +73,15 @@ class RecurringJobTest {
 
     @Test
     void aMemberForgetsTheFailuresBeforeASuccessOfAnother() {
-        assertThat(stoppage(List.of(failed(4), failed(2)), day(1))).isPresent();
-        assertThat(stoppage(List.of(failed(4), failed(2)), day(3))).isEmpty();
+        assertThat(problem(List.of(failed(4), failed(2)), day(1))).isPresent();
+        assertThat(problem(List.of(failed(4), failed(2)), day(3))).isEmpty();
     }
 
     @Test
-    void aRequestedRehearsalCountsOnlyIfItSucceeds() {
-        assertThat(stoppage(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(0)))
+    void aRequestedTestRestoreCountsOnlyIfItSucceeds() {
+        assertThat(problem(List.of(job(2, REQUESTED, TaskState.FAILED), failed(1)), day(0)))
                 .isEmpty();
-        assertThat(stoppage(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(0)))
+        assertThat(problem(List.of(job(3, REQUESTED, TaskState.COMPLETED), failed(2), failed(1)), day(0)))
                 .isEmpty();
     }
 
@@ -119,8 +119,8 @@ class RecurringJobTest {
         Set<TaskId> ids = DAILY.jobsToKeep(all).collect(Collectors.toSet());
 
         assertThat(ids).hasSize(3);
-        assertThat(stoppage(all.stream().filter(job -> ids.contains(job.id())).toList(), day(0)))
+        assertThat(problem(all.stream().filter(job -> ids.contains(job.id())).toList(), day(0)))
                 .isPresent()
-                .isEqualTo(stoppage(all, day(0)));
+                .isEqualTo(problem(all, day(0)));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
-import dev.outrigger.backup.internal.operation.create.LockSchedule.Progress;
+import dev.outrigger.backup.internal.operation.create.LockWriteSchedule.Progress;
 import dev.outrigger.backup.internal.operation.create.TinyTables.Host;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -149,7 +149,7 @@ class BackupCostTest {
     @Test
     void largeTablesAreRecordedAtGrowingIntervals() {
         ManualTicker ticker = new ManualTicker(Duration.ZERO);
-        LockSchedule schedule = new LockSchedule();
+        LockWriteSchedule schedule = new LockWriteSchedule();
         schedule.written(ticker, 1_000);
         Progress large = new Progress(1, 100_000);
         assertThat(schedule.isDue(ticker, Progress.NONE, large, 1_000)).isFalse();

@@ -15,8 +15,8 @@ import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.BackupSource;
@@ -98,7 +98,7 @@ final class BackupFixture {
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
     }
 
     /** Creates an attempt of a new process. */

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.repository.VerificationResult;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Attempts at a backup by a node that has no private key, and cannot read what an earlier attempt has written. */
 class EncryptedAttemptsTest {
 
-    private static final Encryption PUBLIC = Encryption.of(ONLINE.recipients(), Identities.NONE);
+    private static final EncryptionKeys PUBLIC = EncryptionKeys.of(ONLINE.recipients(), Identities.NONE);
 
     private TestLocation location;
 
@@ -67,12 +67,12 @@ class EncryptedAttemptsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anAttemptWithOtherRecipientsKeepsNoTable(boolean wasEncrypted) throws Exception {
-        location.withKeys(wasEncrypted ? PUBLIC : Encryption.NONE)
+        location.withKeys(wasEncrypted ? PUBLIC : EncryptionKeys.NONE)
                 .crashAfter("COMMIT shard-1-users-b1.tar.zst" + (wasEncrypted ? ".age" : ""), TestLocation.NODE, "b1");
         assertThat(new String(location.content(TestLocation.lockName("b1")), UTF_8))
                 .contains("\"written\":[{\"name\":\"empty\"");
 
-        location.withKeys(Encryption.of(OTHER.recipients(), Identities.NONE))
+        location.withKeys(EncryptionKeys.of(OTHER.recipients(), Identities.NONE))
                 .attempt(location.store, TestLocation.NODE, "b1")
                 .run();
 
@@ -84,7 +84,7 @@ class EncryptedAttemptsTest {
                 .hasSize(6)
                 .filteredOn(name -> name.endsWith(".age"))
                 .hasSize(5);
-        VerificationResult result = location.withKeys(Encryption.of(Recipients.NONE, key.identities()))
+        VerificationResult result = location.withKeys(EncryptionKeys.of(Recipients.NONE, key.identities()))
                 .verify("b1");
         assertThat(result.decrypted()).isTrue();
         assertThat(result.fine()).isEqualTo(5);

@@ -12,7 +12,7 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.operation.create.SmallTables.Kind;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpace;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.RequestRounds;
@@ -211,7 +211,7 @@ class OverlappingTablesTest {
 
         try (RequestRounds store = RequestRounds.at(host.store);
                 BackupSnapshots kept =
-                        new BackupSnapshots(new SnapshotSpace(() -> freeBytes, () -> 0).newShare(() -> {}))) {
+                        new BackupSnapshots(new SnapshotSpaceLimit(() -> freeBytes, () -> 0).newShare(() -> {}))) {
             assertThat(host.backUp("b1", kept).status()).as("%s", store).isEqualTo("completed");
         }
         assertThat(host.openSnapshots.max).isEqualTo(snapshots);

@@ -9,8 +9,8 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.operation.create.ImmutableTables.File;
+import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.ReuseLimit;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
@@ -184,7 +184,8 @@ class SkippedFilesTest {
     void aFileBeyondTheCutOfABaseIsRead() throws Exception {
         node.backUp();
         List<Piece> pieces = node.pieces(node.shards().get(0));
-        node.reuseLimit = new ReuseLimit(pieces.size() - 3); // Without the end, the checksums, and the last piece of b.
+        node.reuseLimit =
+                new BasePieceMemoryLimit(pieces.size() - 3); // Without the end, the checksums, and the last piece of b.
         assertThat(node.backUp()).containsExactly("b");
     }
 
@@ -304,7 +305,7 @@ class SkippedFilesTest {
         requireReason(FullReadReason.UNKNOWN_BASE);
         forAllFiles(file -> file.modified++);
         requireReason(FullReadReason.UNKNOWN_FILES);
-        node.reuseLimit = new ReuseLimit(1);
+        node.reuseLimit = new BasePieceMemoryLimit(1);
         requireReason(FullReadReason.UNCONFIRMED);
         forAllFiles(file -> file.hasIdentity = false);
         requireReason(FullReadReason.UNIDENTIFIED);

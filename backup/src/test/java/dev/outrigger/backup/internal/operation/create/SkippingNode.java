@@ -7,7 +7,7 @@ import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.TestRepository;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -18,16 +18,16 @@ import dev.outrigger.backup.internal.format.names.ChangeRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.node.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
-import dev.outrigger.backup.internal.node.cluster.LastLock;
+import dev.outrigger.backup.internal.node.cluster.LastReadLock;
 import dev.outrigger.backup.internal.node.cluster.ReusableShards;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
+import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
-import dev.outrigger.backup.internal.repository.context.ReuseLimit;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceList;
@@ -37,7 +37,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.health.internal.Progress;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.TaskResult;
 import java.io.ByteArrayInputStream;
@@ -70,7 +69,7 @@ final class SkippingNode {
 
     Location location = TestRepository.MEMORY;
     KnownFiles known = new KnownFiles();
-    ReuseLimit reuseLimit = new ReuseLimit();
+    BasePieceMemoryLimit reuseLimit = new BasePieceMemoryLimit();
     Throttle throttle = Throttle.NONE;
     int seriesLength = 1_000;
     int pieceBytes = PIECE_BYTES;
@@ -103,7 +102,7 @@ final class SkippingNode {
     }
 
     private BackupRepository repository(MemoryStore client) {
-        return new BackupRepository(location, client, ManifestSigner.NONE, Encryption.NONE);
+        return new BackupRepository(location, client, ManifestSigner.NONE, EncryptionKeys.NONE);
     }
 
     /** Completes the next backup, checks that it has what the disk has, and returns the paths that it has read. */
@@ -163,7 +162,7 @@ final class SkippingNode {
                 new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, () -> reuseLimit),
                 LibraryNames::unchanged,
                 known,
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
     }
 
     BackupId last() {
@@ -246,7 +245,7 @@ final class SkippingNode {
     /** Leads all shards, and writes them when it is polled. */
     private final class Member extends SingleMemberClient {
 
-        private final LastLock lastLock = new LastLock();
+        private final LastReadLock lastLock = new LastReadLock();
         private final BackupContext process;
         private final BackupRepository repository;
 

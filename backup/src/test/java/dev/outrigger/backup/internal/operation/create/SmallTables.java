@@ -10,8 +10,8 @@ import dev.outrigger.backup.internal.host.DetachedSnapshot;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
@@ -113,7 +113,7 @@ final class SmallTables implements BackupSource {
                         (at, rule) -> isIncremental ? 10 : 0, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
                 LibraryNames::unchanged,
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
         store.allowParallelRequests(32);
     }
 

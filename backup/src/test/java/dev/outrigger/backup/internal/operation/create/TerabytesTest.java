@@ -4,24 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.base.disk.FileIdentity;
+import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
 import dev.outrigger.backup.internal.base.disk.ImmutableFile;
-import dev.outrigger.backup.internal.base.disk.OpenFileSurvey;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
-import dev.outrigger.backup.internal.operation.deletion.GarbageCollection;
+import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceList;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
-import dev.outrigger.backup.internal.repository.series.ListReading;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
@@ -69,7 +69,7 @@ class TerabytesTest {
     static final class Node implements BackupSource, TableSnapshot {
 
         private final HollowPieces pieces = new HollowPieces();
-        private final ListReading.History sweeps = new ListReading.History();
+        private final SweepReadPolicy.History sweeps = new SweepReadPolicy.History();
         private final BackupRepository repository;
         private final BackupContext context;
         private int firstFile;
@@ -80,7 +80,7 @@ class TerabytesTest {
                     location,
                     pieces.in(DirectoryStore.open(location, AllowedLocations.of(List.of(location)))),
                     ManifestSigner.NONE,
-                    Encryption.NONE);
+                    EncryptionKeys.NONE);
             BackupContext usual = new TestLocation(directory.resolve("unused")).context();
             context = new BackupContext(
                     usual.nodeId(),
@@ -97,7 +97,7 @@ class TerabytesTest {
                     new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool")),
                     usual.names(),
                     new KnownFiles(),
-                    Ownership.OF_ALL);
+                    BackupOwnership.OF_ALL);
         }
 
         public static void main(String[] arguments) throws Exception {
@@ -160,7 +160,7 @@ class TerabytesTest {
             RetentionRule keepLast = new RetentionRule(TestLocation.RULE, 1, Optional.empty());
             List<BackupId> expired =
                     new BackupExpiration(context, repository, JobControl.NONE).run(Optional.of(keepLast));
-            new GarbageCollection(context, repository, TestLocation.jobs(), JobControl.NONE)
+            new LocationCleanup(context, repository, TestLocation.jobs(), JobControl.NONE)
                     .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
             return expired;
         }
@@ -210,7 +210,7 @@ class TerabytesTest {
         }
 
         @Override
-        public boolean isAtRest(FileIdentity identity, OpenFileSurvey survey) {
+        public boolean isAtRest(FileIdentity identity, IdleFileCheck survey) {
             return true;
         }
     }

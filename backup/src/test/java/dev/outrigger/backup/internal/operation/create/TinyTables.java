@@ -15,14 +15,14 @@ import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.node.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
-import dev.outrigger.backup.internal.node.cluster.LastLock;
+import dev.outrigger.backup.internal.node.cluster.LastReadLock;
 import dev.outrigger.backup.internal.node.cluster.ReusableShards;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLocks;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.BackupSource;
@@ -38,7 +38,6 @@ import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.health.internal.Progress;
 import dev.outrigger.naming.LibraryNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -120,7 +119,7 @@ final class TinyTables {
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
     }
 
     BackupAttempt attempt(BackupContext process, JobControl control) {
@@ -262,7 +261,7 @@ final class TinyTables {
     /** One member, which writes its shards when it is polled. */
     private final class Members extends SingleMemberClient {
 
-        private final LastLock lastLock = new LastLock();
+        private final LastReadLock lastLock = new LastReadLock();
         private final BackupContext process;
         private final BackupRepository repository;
 

@@ -76,8 +76,8 @@ class BackupDeletionTest {
                 .mapToLong(StoredObject::bytes)
                 .sum();
         deletion(location.store).begin(ID, true);
-        GcResult removed = deletion(location.store).finish(ID, new RecordingControl());
-        assertThat(removed).isEqualTo(new GcResult(List.of(ID), List.of(), List.of(), 5, bytes, 0, 0, Map.of()));
+        CleanupResult removed = deletion(location.store).finish(ID, new RecordingControl());
+        assertThat(removed).isEqualTo(new CleanupResult(List.of(ID), List.of(), List.of(), 5, bytes, 0, 0, Map.of()));
         assertThat(filesAndTombstoneOf("old")).containsExactly(manifestName("old"));
         assertThat(of("new")).isEqualTo(other);
         assertThat(location.verify("new").isFine()).isTrue();
@@ -103,8 +103,8 @@ class BackupDeletionTest {
         assertThat(location.allObjects()).isEqualTo(begun);
         deletion(location.store).finish(ID, new RecordingControl());
         List<StoredObject> finished = location.allObjects();
-        GcResult again = deletion(location.store).finish(ID, new RecordingControl());
-        assertThat(again).isEqualTo(new GcResult(List.of(), List.of(), List.of(), 0, 0, 0, 0, Map.of()));
+        CleanupResult again = deletion(location.store).finish(ID, new RecordingControl());
+        assertThat(again).isEqualTo(new CleanupResult(List.of(), List.of(), List.of(), 0, 0, 0, 0, Map.of()));
         assertThat(location.allObjects()).isEqualTo(finished);
     }
 
@@ -167,7 +167,7 @@ class BackupDeletionTest {
             MemoryStore dying = location.store.newClient();
             dying.setHook(faults);
             boolean ended = ends(() -> deletion(dying).finish(id, new RecordingControl()));
-            location.collectGarbage();
+            location.cleanUp();
             assertThat(filesAndTombstoneOf(id.value()))
                     .as("after %s", faults)
                     .containsExactly(manifestName(id.value()));
@@ -253,7 +253,7 @@ class BackupDeletionTest {
         location.write(manifestName("old"), manifest);
         deletion(location.store).begin(ID, true);
         assertThat(location.listedIds()).containsExactly("new");
-        GcResult removed = deletion(location.store).finish(ID, new RecordingControl());
+        CleanupResult removed = deletion(location.store).finish(ID, new RecordingControl());
         assertThat(removed.deleted()).containsExactly(ID);
         assertThat(location.names())
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(

@@ -61,12 +61,12 @@ class BackupExpirationTest {
         List<BackupId> expired = new BackupExpiration(
                         location.context(), location.repository(location.store).dryRun(), control)
                 .run(Optional.of(KEEP_ONE));
-        GcResult removed = location.dryCollection().run(Optional.empty(), expired);
+        CleanupResult removed = location.dryCollection().run(Optional.empty(), expired);
         assertThat(location.allObjects()).isEqualTo(before);
 
         assertThat(expired).containsExactly(new BackupId("b1"), new BackupId("b2"));
         assertThat(expiration.run(Optional.of(KEEP_ONE))).isEqualTo(expired);
-        assertThat(location.collectGarbage()).isEqualTo(removed);
+        assertThat(location.cleanUp()).isEqualTo(removed);
         assertThat(removed.files()).isPositive();
     }
 

@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.format.manifest.Deletion;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
+import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -127,7 +127,7 @@ class DeletionReasonTest {
         location.crashAfter("PUT_IF_ABSENT " + TestLocation.lockName("own"), TestLocation.NODE, "own");
         deletion(repository.dryRun()).begin(B1, false);
         List<BackupId> expired = expiration(repository.dryRun()).run(Optional.of(KEEP_ONE));
-        GcResult result = location.dryCollection().run(Optional.empty(), expired);
+        CleanupResult result = location.dryCollection().run(Optional.empty(), expired);
 
         assertThat(result.deleted()).containsExactly(B1);
         assertThat(result.givenUp()).hasSize(1);
@@ -147,7 +147,7 @@ class DeletionReasonTest {
         location.write(manifestName("b1"), ("{" + field + tombstone.substring(1)).getBytes(UTF_8));
         assertRejection("was deleted; the time and the reason were not recorded");
 
-        location.collectGarbage();
+        location.cleanUp();
         assertRejection("was deleted, and its files were removed at 2026-01-01T00:00:00Z; the reason was not recorded");
     }
 
@@ -158,7 +158,8 @@ class DeletionReasonTest {
                 .commitOf(B1, location.context())
                 .delete(
                         backup,
-                        new Deletion(TestLocation.START, "n", Optional.of("x".repeat(ManifestCodec.MAX_BYTES))));
+                        new TombstoneDetails(
+                                TestLocation.START, "n", Optional.of("x".repeat(ManifestCodec.MAX_BYTES))));
 
         assertThat(repository.manifests().read(B1)).contains(backup.withStatus(ManifestStatus.DELETING));
     }
@@ -167,7 +168,7 @@ class DeletionReasonTest {
     private void assertDeletedBy(String reason) throws IOException {
         String deleted = "was deleted " + WHEN + reason;
         assertRejection(deleted);
-        location.collectGarbage();
+        location.cleanUp();
         assertRejection(deleted);
         assertThat(lines())
                 .containsExactly(

@@ -38,7 +38,7 @@ class DryRunTest {
         List<Object> before = everything();
         BackupDeletion dry = new BackupDeletion(location.context(), repository.dryRun());
         dry.begin(B1, false);
-        GcResult counted = dry.dryRun(B1, JobControl.NONE);
+        CleanupResult counted = dry.dryRun(B1, JobControl.NONE);
         assertThat(everything()).isEqualTo(before);
 
         BackupDeletion real = new BackupDeletion(location.context(), repository);
@@ -51,7 +51,7 @@ class DryRunTest {
     void theDryRunOfACollectionChangesNothingAndCountsLikeTheRealOne() throws Exception {
         location.crashAfter("COMMIT shard-0-users-dead.tar.zst", TestLocation.NODE, "dead");
         List<Object> before = everything();
-        GcResult counted = collect(repository.dryRun());
+        CleanupResult counted = collect(repository.dryRun());
         assertThat(everything()).isEqualTo(before);
 
         assertThat(counted).isEqualTo(collect(repository));
@@ -59,10 +59,10 @@ class DryRunTest {
         assertThat(counted.givenUp()).containsExactly(new BackupId("dead"));
     }
 
-    private GcResult collect(BackupRepository at) throws IOException {
+    private CleanupResult collect(BackupRepository at) throws IOException {
         List<BackupId> expired = new BackupExpiration(location.context(), at, JobControl.NONE)
                 .run(Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())));
-        return new GarbageCollection(location.context(), at, TestLocation.jobs(), JobControl.NONE)
+        return new LocationCleanup(location.context(), at, TestLocation.jobs(), JobControl.NONE)
                 .run(Optional.empty(), expired);
     }
 

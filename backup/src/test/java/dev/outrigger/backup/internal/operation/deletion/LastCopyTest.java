@@ -8,8 +8,8 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
@@ -186,7 +186,7 @@ class LastCopyTest {
     void nothingIsDeletedWithoutConfirmationIfTheOtherBackupsAreUnknown() throws Exception {
         location.backup("b1", "users");
         location.backup("b2", "users");
-        location.store.delete(IndexEntry.parse(new ObjectName("node-1~000000000001~b1.index"))
+        location.store.delete(WriterIndexEntry.parse(new ObjectName("node-1~000000000001~b1.index"))
                 .orElseThrow()
                 .file());
         assertRefused(

@@ -87,7 +87,7 @@ class ParallelRemovalTest {
         }
         long bytes = 7L + location.content("users-b1-metadata.json").length;
 
-        GcResult removed = deletion.finish(ID, JobControl.NONE);
+        CleanupResult removed = deletion.finish(ID, JobControl.NONE);
 
         assertThat(removed.files()).isEqualTo(2);
         assertThat(removed.bytes()).isEqualTo(bytes);

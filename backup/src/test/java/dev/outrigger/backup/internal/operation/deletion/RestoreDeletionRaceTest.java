@@ -180,7 +180,7 @@ class RestoreDeletionRaceTest {
     void aMarkerThatADeadProcessHasNotFinishedIsRemoved() throws Exception {
         location.store.newClient().create(RESTORE.file(), 1);
         assertThat(location.unfinished()).isEqualTo(1);
-        location.collectGarbage();
+        location.cleanUp();
         assertThat(location.unfinished()).isZero();
     }
 

@@ -3,9 +3,9 @@ package dev.outrigger.backup.internal.operation.replacement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.format.manifest.Stamp;
-import dev.outrigger.backup.internal.format.manifest.Stamp.Doubt;
-import dev.outrigger.backup.internal.repository.context.Ownership.Standing;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership.Standing;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +17,8 @@ class LineageTest {
 
     private static final Instant START = Instant.parse("2026-11-21T00:00:00Z");
 
-    private static Stamp stamp(int process, long number) {
-        return new Stamp(Integer.toHexString(process), number, 0, true, Doubt.NONE, false);
+    private static LineageStamp stamp(int process, long number) {
+        return new LineageStamp(Integer.toHexString(process), number, 0, true, Doubt.NONE, false);
     }
 
     private static Standing standing(Lineage lineage, int process, long number) {
@@ -50,7 +50,7 @@ class LineageTest {
                 "recoveries":[{"backup_id":"b1","location":null,"backup_time":"2026-11-20T02:00:00Z","tables":["users"],\
                 "time":"2026-11-21T13:00:00.000Z","status":"presumed"}]}""";
 
-        DataRecord record = DataRecord.decode(sample.getBytes(UTF_8));
+        LineageState record = LineageState.decode(sample.getBytes(UTF_8));
 
         assertThat(record.encode()).asString(UTF_8).isEqualTo(sample);
         assertThat(LongStream.rangeClosed(1, 4).mapToObj(number -> standing(record.lineage, 10, number)))

@@ -81,7 +81,7 @@ class DamagedBackupTest {
                 RestoreFixture.ID, TestRepository.MEMORY, List.of(tables), RestoreMode.OVERWRITE, Map.of());
         try {
             RestorePlan plan = new RestorePlanner(context, repository(sharedStore, signer), (table, shard) -> true)
-                    .plan(RestoreFixture.RESTORE, request, DryRun.METADATA);
+                    .plan(RestoreFixture.RESTORE, request, DryRunDepth.METADATA);
             return carryOut(context, plan, signer);
         } catch (RejectedRequestException e) {
             return Set.of();
@@ -91,7 +91,7 @@ class DamagedBackupTest {
     private Set<TableName> carryOut(RestoreContext context, RestorePlan plan, ManifestSigner signer) throws Exception {
         fixture.plans.write(RestoreFixture.RESTORE, PlanStore.ABSENT, plan.encode());
         Set<TableName> live = new TreeSet<>();
-        for (RestoredTable table : new RestoreJob(
+        for (RestoredTable table : new SingleNodeRestore(
                         context, RestoreFixture.RESTORE, location -> repository(sharedStore, signer))
                 .run(new RecordingControl())) {
             if (table.status().equals("completed")) {
@@ -195,7 +195,7 @@ class DamagedBackupTest {
         backUp(KEY);
         RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, 1);
         RestorePlan plan = new RestorePlanner(context, repository(sharedStore, KEY), (table, shard) -> true)
-                .plan(RestoreFixture.RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
+                .plan(RestoreFixture.RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
         for (ObjectName file : files()) {
             byte[] content = content(file);
             for (int length = 0; length <= content.length + 1; length += length < content.length - 9 ? 97 : 1) {
@@ -220,7 +220,7 @@ class DamagedBackupTest {
         sharedStore.putIfAbsent(new ObjectName("other-b1-metadata.json"), "nobody's".getBytes(UTF_8));
         RestoreContext context = RestoreFixture.context(fixture.tables, fixture.plans, 1);
         RestorePlan plan = new RestorePlanner(context, repository(sharedStore, KEY), (table, shard) -> true)
-                .plan(RestoreFixture.RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
+                .plan(RestoreFixture.RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
         for (ObjectName file : files()) {
             byte[] content = content(file);
             sharedStore.delete(file);

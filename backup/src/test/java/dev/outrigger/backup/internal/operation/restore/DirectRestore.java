@@ -23,9 +23,9 @@ public final class DirectRestore {
         RestoreContext context = RestoreFixture.context(target, plans, 1);
         RestoreRequest request =
                 new RestoreRequest(backup, repository.location(), List.of(), RestoreMode.OVERWRITE, Map.of());
-        RestorePlan plan =
-                new RestorePlanner(context, repository, (table, shard) -> true).plan(restore, request, DryRun.METADATA);
+        RestorePlan plan = new RestorePlanner(context, repository, (table, shard) -> true)
+                .plan(restore, request, DryRunDepth.METADATA);
         plans.write(restore, PlanStore.ABSENT, plan.encode());
-        new RestoreJob(context, restore, location -> repository).run(JobControl.NONE);
+        new SingleNodeRestore(context, restore, location -> repository).run(JobControl.NONE);
     }
 }

@@ -101,13 +101,13 @@ class FaultyRestoreTargetTest {
         return plan(target, parallelShards, mode).run(new RecordingControl());
     }
 
-    private RestoreJob plan(RestoreTarget target, int parallelShards, RestoreMode mode) throws Exception {
+    private SingleNodeRestore plan(RestoreTarget target, int parallelShards, RestoreMode mode) throws Exception {
         RestoreContext context = RestoreFixture.context(target, fixture.plans, parallelShards);
         RestoreRequest request = RestoreFixture.request(mode);
         RestorePlan plan = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
-                .plan(RestoreFixture.RESTORE, request, DryRun.METADATA);
+                .plan(RestoreFixture.RESTORE, request, DryRunDepth.METADATA);
         fixture.plans.write(RestoreFixture.RESTORE, PlanStore.ABSENT, plan.encode());
-        return new RestoreJob(context, RestoreFixture.RESTORE, location -> repository(sharedStore));
+        return new SingleNodeRestore(context, RestoreFixture.RESTORE, location -> repository(sharedStore));
     }
 
     private void assertOrdersFails(RestoreTarget target) throws Exception {
@@ -157,7 +157,7 @@ class FaultyRestoreTargetTest {
                 return Files.exists(left) ? 0 : 1_000_000;
             }
         };
-        RestoreJob job = plan(small, 1, RestoreMode.OVERWRITE);
+        SingleNodeRestore job = plan(small, 1, RestoreMode.OVERWRITE);
         Files.writeString(left, "incomplete");
         assertThat(job.run(new RecordingControl()))
                 .extracting(RestoredTable::status)

@@ -21,7 +21,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
@@ -155,9 +155,9 @@ class FullDiskJobsTest {
         RestoreRequest request =
                 new RestoreRequest(ID, TestRepository.MEMORY, List.of(), RestoreMode.OVERWRITE, Map.of());
         RestorePlan plan = new RestorePlanner(context, repository(store), (table, shard) -> true)
-                .plan(id, request, DryRun.METADATA);
+                .plan(id, request, DryRunDepth.METADATA);
         plans.write(id, PlanStore.ABSENT, plan.encode());
-        return new RestoreJob(context, id, location -> repository(store)).run(new RecordingControl());
+        return new SingleNodeRestore(context, id, location -> repository(store)).run(new RecordingControl());
     }
 
     private static BackupAttempt attempt(
@@ -177,7 +177,7 @@ class FullDiskJobsTest {
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
         BackupRequest request = new BackupRequest(
                 ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
         return new BackupAttempt(

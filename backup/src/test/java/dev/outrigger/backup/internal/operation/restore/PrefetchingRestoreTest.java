@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Outages;
+import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
 import dev.outrigger.backup.internal.repository.context.Retries;
@@ -45,7 +45,7 @@ class PrefetchingRestoreTest {
     private final List<ObjectName> reported = new CopyOnWriteArrayList<>();
     private Map<TableName, Map<String, String>> backup;
     private RestoreFixture fixture;
-    private RestoreJob job;
+    private SingleNodeRestore job;
 
     @BeforeEach
     void plan() throws Exception {
@@ -62,8 +62,8 @@ class PrefetchingRestoreTest {
                 new RestorePriority());
         new RestorePlans(fixture.plans)
                 .create(new RestorePlanner(context, repository(store), (table, shard) -> true)
-                        .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA));
-        job = new RestoreJob(context, RESTORE, location -> repository(store));
+                        .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA));
+        job = new SingleNodeRestore(context, RESTORE, location -> repository(store));
     }
 
     @Test
@@ -116,7 +116,7 @@ class PrefetchingRestoreTest {
                 throw new StoreException(StoreException.Kind.WAIT, "disk error");
             }
         });
-        Retries retries = new Outages(ManualTicker.slowTables(), Duration.ofDays(1)).retries(new JobControl() {
+        Retries retries = new OutageTracker(ManualTicker.slowTables(), Duration.ofDays(1)).retries(new JobControl() {
             @Override
             public void waiting(String reason) {
                 disk.putBack(MANIFEST, "v1", manifest);

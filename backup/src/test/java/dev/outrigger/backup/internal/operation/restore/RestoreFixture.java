@@ -19,8 +19,8 @@ import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
@@ -91,7 +91,7 @@ public final class RestoreFixture {
                 PieceSettings.NONE,
                 LibraryNames::unchanged,
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
         BackupRequest request = new BackupRequest(
                 ID,
                 TestRepository.MEMORY,
@@ -140,17 +140,17 @@ public final class RestoreFixture {
         RestoreContext site = context(tables, plans, 1);
         if (plans.read(RESTORE).isEmpty()) {
             RestorePlan plan = new RestorePlanner(site, repository(store), (table, shard) -> true)
-                    .plan(RESTORE, request, DryRun.METADATA);
+                    .plan(RESTORE, request, DryRunDepth.METADATA);
             plans.write(RESTORE, PlanStore.ABSENT, plan.encode());
         }
-        return new RestoreJob(site, RESTORE, location -> repository(store)).run(control);
+        return new SingleNodeRestore(site, RESTORE, location -> repository(store)).run(control);
     }
 
     /** Ends the restore without another attempt. */
     List<RestoredTable> abort() throws IOException {
         clearFaults();
         RestoreContext site = context(tables, plans, 1);
-        return new RestoreJob(site, RESTORE, location -> repository(sharedStore.newClient())).abort("canceled");
+        return new SingleNodeRestore(site, RESTORE, location -> repository(sharedStore.newClient())).abort("canceled");
     }
 
     RestorePlan plan() throws IOException {

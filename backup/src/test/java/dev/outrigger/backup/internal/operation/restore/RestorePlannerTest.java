@@ -216,7 +216,7 @@ class RestorePlannerTest {
     @Test
     void aRestoreWithoutEnoughSpaceIsRejected() throws Exception {
         long raw = new RestorePlanner(context(fixture.plans), repository(sharedStore), (table, shard) -> true)
-                .plan(new RestoreId("x"), overwrite(), DryRun.METADATA)
+                .plan(new RestoreId("x"), overwrite(), DryRunDepth.METADATA)
                 .tables()
                 .size();
         assertThat(raw).isEqualTo(2);
@@ -256,7 +256,7 @@ class RestorePlannerTest {
     @Test
     void aTableOfAnotherRestoreIsRejected() throws Exception {
         RestorePlan other = new RestorePlanner(context(fixture.plans), repository(sharedStore), (table, shard) -> true)
-                .plan(new RestoreId("other"), overwrite(), DryRun.METADATA);
+                .plan(new RestoreId("other"), overwrite(), DryRunDepth.METADATA);
         fixture.plans.write(other.restore(), PlanStore.ABSENT, other.encode());
         assertThatThrownBy(() -> run(overwrite()))
                 .isInstanceOf(RejectedRequestException.class)

@@ -38,9 +38,9 @@ class RestoredKnownFilesTest {
         }
 
         RestorePlan plan = new RestorePlanner(context, repository(store), (table, shard) -> true)
-                .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
+                .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
         host.plans.write(RESTORE, PlanStore.ABSENT, plan.encode());
-        new RestoreJob(context, RESTORE, location -> repository(store)).run(JobControl.NONE);
+        new SingleNodeRestore(context, RESTORE, location -> repository(store)).run(JobControl.NONE);
 
         assertThat(known.tables()).containsExactly(OTHER);
     }

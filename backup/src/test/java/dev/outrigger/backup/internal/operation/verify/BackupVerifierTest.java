@@ -11,7 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
@@ -66,7 +66,7 @@ class BackupVerifierTest {
 
     private List<String> results() throws IOException {
         return location.names().stream()
-                .filter(name -> VerificationName.of(new ObjectName(name)).isPresent())
+                .filter(name -> VerificationRecordName.of(new ObjectName(name)).isPresent())
                 .toList();
     }
 
@@ -236,7 +236,7 @@ class BackupVerifierTest {
         });
         verify(late);
         assertThat(results()).hasSize(1);
-        location.collectGarbage();
+        location.cleanUp();
         assertThat(location.names()).containsExactly(manifestName("b1")); // the tombstone
     }
 
@@ -245,7 +245,7 @@ class BackupVerifierTest {
         damage();
         verify(location.store);
         List<String> before = location.names();
-        location.collectGarbage();
+        location.cleanUp();
         assertThat(location.names()).isEqualTo(before);
     }
 

@@ -24,7 +24,7 @@ class MillionsOfReadPiecesTest {
         private Reader() {}
 
         public static void main(String[] arguments) {
-            ReadPiecesTest.assertThatExactlyTheReadOnesAreKnown(Path.of(arguments[0]), 2_000_000);
+            VerifiedPiecesTest.assertThatExactlyTheReadOnesAreKnown(Path.of(arguments[0]), 2_000_000);
         }
     }
 }

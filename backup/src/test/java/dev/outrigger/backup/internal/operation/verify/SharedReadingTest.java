@@ -9,13 +9,13 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.RecordingThrottle;
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A scrub of a series of three backups. All have one file, the first two share another, and each has one of its own. */
+/** A verification of a series of three backups. All have one file, the first two share another, and each has one of its own. */
 class SharedReadingTest {
 
     private static final String SHARES_NOTHING = "has damage, so each of its backups is read in full";
@@ -70,7 +70,7 @@ class SharedReadingTest {
     void eachPieceIsReadOnceAndOnlyTheNewestOfEachSeriesInFull() throws Exception {
         backUp("c", "b", "a", "x", "y");
 
-        Scrub.Result result = scrub().run();
+        VerifyAll.Result result = verifyAll().run();
 
         assertThat(pieceReads()).doesNotHaveDuplicates().hasSameElementsAs(pathsOf("c", "b", "a", "x", "y"));
         assertThat(List.of("a", "y")).allSatisfy(id -> assertThat(outcomes(id)).containsExactly(Outcome.VERIFIED));
@@ -87,8 +87,8 @@ class SharedReadingTest {
         backUp();
         verifier().verify(new BackupId("b2"));
 
-        scrub().run();
-        scrub().run();
+        verifyAll().run();
+        verifyAll().run();
 
         assertThat(outcomes("b1")).containsExactly(Outcome.VERIFIED_STORED);
         assertThat(entry("b1").checks().storedOnly()).isTrue();
@@ -101,20 +101,20 @@ class SharedReadingTest {
     void onlyAMissingKeyIsReportedAsOne() throws Exception {
         encryptWith(TestKey.ONLINE.identities());
         backUp();
-        assertThat(scrub().run().decrypted()).isTrue();
+        assertThat(verifyAll().run().decrypted()).isTrue();
         assertThat(outcomes("b1")).containsExactly(Outcome.VERIFIED_STORED);
         reads.clear();
 
         encryptWith(Identities.NONE);
 
-        assertThat(scrub().run().decrypted()).isFalse();
+        assertThat(verifyAll().run().decrypted()).isFalse();
         assertThat(pieceReads()).doesNotHaveDuplicates().hasSameElementsAs(pathsOf("b1", "b2", "b3"));
     }
 
     @Test
     void aVerificationOnRequestReadsEverything() throws Exception {
         backUp();
-        scrub().run();
+        verifyAll().run();
         reads.clear();
 
         new BackupVerifier(location.context(), watched(), control).verify(new BackupId("b1"));
@@ -126,10 +126,10 @@ class SharedReadingTest {
     @Test
     void theNextJobRemembersNothing() throws Exception {
         backUp();
-        scrub().run();
+        verifyAll().run();
         rot(piece("b1", "b2"));
 
-        assertThat(damagedIn(scrub().run())).containsExactly("b1");
+        assertThat(damagedIn(verifyAll().run())).containsExactly("b1");
     }
 
     @Test
@@ -137,7 +137,7 @@ class SharedReadingTest {
         backUp();
         location.write(list("b1"), new byte[location.content(list("b1")).length]);
 
-        assertThat(damagedIn(scrub().run())).containsExactly("b1");
+        assertThat(damagedIn(verifyAll().run())).containsExactly("b1");
     }
 
     @Test
@@ -148,7 +148,7 @@ class SharedReadingTest {
         ofOlderTwo.removeAll(piecesOf("b3"));
         rot(ofOlderTwo.iterator().next());
 
-        Scrub.Result result = scrub().run();
+        VerifyAll.Result result = verifyAll().run();
 
         assertThat(result.damaged()).extracting(VerificationResult::decrypted).containsExactly(false, true);
         assertThat(outcomes("b1")).containsExactly(Outcome.DAMAGED);
@@ -162,7 +162,7 @@ class SharedReadingTest {
         backUp();
         repository().endSeries(manifest("b1").series().orElseThrow());
 
-        assertThat(scrub().run().hashed()).isZero();
+        assertThat(verifyAll().run().hashed()).isZero();
 
         assertThat(pieceReads())
                 .hasSize(pathsOf("b1").size()
@@ -175,7 +175,7 @@ class SharedReadingTest {
         backUp();
         storeDamage("b1");
 
-        assertThat(scrub().run().hashed()).isZero();
+        assertThat(verifyAll().run().hashed()).isZero();
 
         assertThat(outcomes("b1")).containsExactly(Outcome.VERIFIED);
     }
@@ -190,7 +190,7 @@ class SharedReadingTest {
             verifier().verify(new BackupId("b3"));
         });
 
-        assertThat(damagedIn(scrub().run())).contains("b2");
+        assertThat(damagedIn(verifyAll().run())).contains("b2");
 
         assertThat(List.of("b1", "b2", "b3"))
                 .allSatisfy(id -> assertThat(outcomes(id)).contains(Outcome.DAMAGED));
@@ -201,7 +201,7 @@ class SharedReadingTest {
         backUp();
         beforeFirstRead.put(piece("b3", "b2").name().toString(), () -> storeDamage("b2"));
 
-        scrub().run();
+        verifyAll().run();
 
         assertThat(outcomes("b2")).containsExactlyInAnyOrder(Outcome.DAMAGED, Outcome.VERIFIED_STORED);
     }
@@ -214,7 +214,7 @@ class SharedReadingTest {
         ofOlderTwo.removeAll(piecesOf("b3"));
         failing.add(ofOlderTwo.iterator().next().name().toString());
 
-        assertThatThrownBy(scrub()::run).isInstanceOf(IOException.class);
+        assertThatThrownBy(verifyAll()::run).isInstanceOf(IOException.class);
 
         assertThat(outcomes("b1")).isEmpty();
         assertThat(outcomes("b2")).isEmpty();
@@ -225,7 +225,7 @@ class SharedReadingTest {
         backUp();
         beforeFirstRead.put(piece("b3", "b2").name().toString(), () -> delete("b3"));
 
-        assertThat(scrub().run().damaged()).isEmpty();
+        assertThat(verifyAll().run().damaged()).isEmpty();
 
         assertThat(outcomes("b2")).containsExactly(Outcome.VERIFIED);
         assertThat(outcomes("b1")).containsExactly(Outcome.VERIFIED_STORED);
@@ -240,7 +240,7 @@ class SharedReadingTest {
             location.store.pieces().delete(own.name().file());
         });
 
-        assertThat(scrub().run().damaged()).isEmpty();
+        assertThat(verifyAll().run().damaged()).isEmpty();
 
         assertThat(repository().hasEnded(own.name().series())).isFalse();
         assertThat(outcomes("b2")).containsExactly(Outcome.VERIFIED_STORED);
@@ -252,7 +252,7 @@ class SharedReadingTest {
         backUp();
         verifier().verify(new BackupId("b3"));
 
-        Scrub.Result result = scrub().resume(TestLocation.START, TestLocation.START);
+        VerifyAll.Result result = verifyAll().resume(TestLocation.START, TestLocation.START);
 
         assertThat(result.backups()).isEqualTo(3);
         assertThat(order).containsExactly("b1", "b2");
@@ -263,11 +263,11 @@ class SharedReadingTest {
     @Test
     void aResumedJobReadsAHashedBackupInFullIfItHasBecomeTheNewest() throws Exception {
         backUp();
-        scrub().run();
+        verifyAll().run();
         delete("b3");
         order.clear();
 
-        scrub().resume(TestLocation.START, TestLocation.START);
+        verifyAll().resume(TestLocation.START, TestLocation.START);
 
         assertThat(order).containsExactly("b2");
         assertThat(outcomes("b2")).containsExactly(Outcome.VERIFIED);
@@ -277,7 +277,7 @@ class SharedReadingTest {
     void theProgressReachesItsTotalAndTellsReadBytesFromSharedOnes() throws Exception {
         backUp();
 
-        scrub().run();
+        verifyAll().run();
 
         assertThat(control.bytes() + control.shared.get())
                 .isEqualTo(control.total)
@@ -291,7 +291,7 @@ class SharedReadingTest {
         backUp();
         beforeFirstRead.put(list("b3"), () -> delete("b1"));
 
-        scrub().run();
+        verifyAll().run();
 
         assertThat(control.total).isEqualTo(rawBytes("b2", "b3"));
     }
@@ -303,7 +303,7 @@ class SharedReadingTest {
         Set<Piece> distinct = piecesOf("b1");
         distinct.addAll(piecesOf("b2"));
 
-        scrub().resume(TestLocation.START, TestLocation.START);
+        verifyAll().resume(TestLocation.START, TestLocation.START);
 
         assertThat(throttled)
                 .hasValue(distinct.stream().mapToLong(Piece::bytes).sum()
@@ -330,12 +330,12 @@ class SharedReadingTest {
 
     private void encryptWith(Identities identities) {
         PieceSettings pieces = location.pieces;
-        location = location.withKeys(Encryption.of(TestKey.ONLINE.recipients(), identities));
+        location = location.withKeys(EncryptionKeys.of(TestKey.ONLINE.recipients(), identities));
         location.pieces = pieces;
     }
 
-    private Scrub scrub() {
-        return new Scrub(
+    private VerifyAll verifyAll() {
+        return new VerifyAll(
                 location.context(RecordingThrottle.reportingTo(throttled::addAndGet)),
                 watched(),
                 verified -> order.add(verified.result().id().value()),
@@ -440,7 +440,7 @@ class SharedReadingTest {
 
     private List<Outcome> outcomes(String id) throws IOException {
         return repository().verifications().of(new BackupId(id)).results().stream()
-                .map(VerificationName::outcome)
+                .map(VerificationRecordName::outcome)
                 .toList();
     }
 
@@ -451,7 +451,7 @@ class SharedReadingTest {
                 .orElseThrow();
     }
 
-    private static List<String> damagedIn(Scrub.Result result) {
+    private static List<String> damagedIn(VerifyAll.Result result) {
         return result.damaged().stream().map(damaged -> damaged.id().value()).toList();
     }
 

@@ -6,12 +6,12 @@ import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
-import dev.outrigger.backup.internal.repository.context.ReuseLimit;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
@@ -31,10 +31,11 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
     private static final SeriesId SERIES = new SeriesId("0123456789ab");
 
     static GeneratedShard of(Path directory, ObjectStore location, int parallelShards, int pieces) throws IOException {
-        return of(directory, location, parallelShards, pieces, new ReuseLimit());
+        return of(directory, location, parallelShards, pieces, new BasePieceMemoryLimit());
     }
 
-    static GeneratedShard of(Path directory, ObjectStore location, int parallelShards, int pieces, ReuseLimit limit)
+    static GeneratedShard of(
+            Path directory, ObjectStore location, int parallelShards, int pieces, BasePieceMemoryLimit limit)
             throws IOException {
         TestLocation node = new TestLocation(directory);
         node.pieces = new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool"), () -> limit);
@@ -59,7 +60,7 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
     }
 
     ManifestShard write(String backup, Optional<ManifestShard> base, JobControl control) throws Exception {
-        SeriesFile.Member member = new SeriesFile.Member(SERIES, new BackupId(backup));
+        SeriesMarkName.Member member = new SeriesMarkName.Member(SERIES, new BackupId(backup));
         long tarBytes = (long) pieces * PIECE_BYTES;
         try (PieceWorkers workers = new PieceWorkers(context, location.sendLimits(), 1);
                 PieceListing readable = readable();

@@ -11,12 +11,12 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.RunId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ReuseLimit;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PieceListTest {
 
     private static final SeriesId SERIES = new SeriesId("series000000");
-    private static final RunId RUN = new RunId("run000000000");
+    private static final PieceGroupId RUN = new PieceGroupId("run000000000");
     private static final ObjectName LIST = new ObjectName("shard-0-users-b1.pieces");
     private static final PieceName FIRST = new PieceName(SERIES, new BackupId("b1"), RUN, 0, false);
 
@@ -49,8 +49,8 @@ class PieceListTest {
 
         assertThat(name).hasToString("pieces/series000000~" + writer + "~run000000000-17.zst.age");
         assertThat(PieceName.parse(name.file())).contains(name);
-        assertThat(SeriesFile.Member.parse(name.file())).isEmpty();
-        assertThat(PieceName.parse(new SeriesFile.Member(SERIES, name.writer()).file()))
+        assertThat(SeriesMarkName.Member.parse(name.file())).isEmpty();
+        assertThat(PieceName.parse(new SeriesMarkName.Member(SERIES, name.writer()).file()))
                 .isEmpty();
     }
 
@@ -81,7 +81,7 @@ class PieceListTest {
                 .collect(Collectors.joining());
         Path spool = directory.resolve("spool");
 
-        try (BaseList base = new BaseList(spool, new ReuseLimit(1_900));
+        try (BasePieceIndex base = new BasePieceIndex(spool, new BasePieceMemoryLimit(1_900));
                 PieceList list = PieceList.open(store, shard(text, 20_000))) {
             base.load(list, "0", JobControl.NONE);
 

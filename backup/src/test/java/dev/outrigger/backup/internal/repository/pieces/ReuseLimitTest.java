@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.ReuseLimit;
 import dev.outrigger.backup.store.MemoryStore;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ class ReuseLimitTest {
 
     private static final int LIMIT = 100;
 
-    private final ReuseLimit limit = new ReuseLimit(LIMIT);
+    private final BasePieceMemoryLimit limit = new BasePieceMemoryLimit(LIMIT);
     private final List<String> log = new CopyOnWriteArrayList<>();
     private Runnable whileWaiting = () -> {};
     private Path directory;

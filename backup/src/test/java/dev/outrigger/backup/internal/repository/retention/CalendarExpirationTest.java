@@ -130,7 +130,7 @@ class CalendarExpirationTest {
             location.tables.put("users", Map.of("0/data", "a line of a growing log. ".repeat(day * 10)));
             backUp("b" + day, day, day);
             expire(POLICY.keepMonthly(2), location.store);
-            location.collectGarbage();
+            location.cleanUp();
         }
         assertThat(location.listedIds()).containsExactly("b38", "b31");
         assertThat(location.verify("b31").isFine()).isTrue();

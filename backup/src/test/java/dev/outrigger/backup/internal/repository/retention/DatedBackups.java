@@ -6,11 +6,11 @@ import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.format.names.VerificationName;
-import dev.outrigger.backup.internal.format.names.VerificationName.Outcome;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -53,7 +53,7 @@ final class DatedBackups {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Ownership.Standing.OWN);
+                BackupOwnership.Standing.OWN);
     }
 
     static BackupContents contents(
@@ -73,7 +73,7 @@ final class DatedBackups {
     static VerificationHistory checks(long sequence, boolean passed, boolean damaged) {
         return new VerificationHistory(Stream.of(Outcome.VERIFIED, Outcome.DAMAGED)
                 .filter(outcome -> outcome.isFine() ? passed : damaged)
-                .map(outcome -> new VerificationName(new BackupId("b" + sequence), outcome, Instant.EPOCH, "0"))
+                .map(outcome -> new VerificationRecordName(new BackupId("b" + sequence), outcome, Instant.EPOCH, "0"))
                 .toList());
     }
 

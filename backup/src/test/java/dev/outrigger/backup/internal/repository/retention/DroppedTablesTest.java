@@ -9,9 +9,9 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.format.names.DroppedTableName;
-import dev.outrigger.backup.internal.format.names.IndexEntry;
 import dev.outrigger.backup.internal.format.names.MarkerName;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -119,7 +119,7 @@ class DroppedTablesTest {
     void garbageCollectionLeavesADeclaration() throws Exception {
         location.backup("b1");
         declare(USERS, Check.NONE);
-        assertThat(location.collectGarbage().files()).isZero();
+        assertThat(location.cleanUp().files()).isZero();
         assertThat(copies(USERS)).isEmpty();
     }
 
@@ -141,9 +141,9 @@ class DroppedTablesTest {
             assertThat(BackupNames.idOfManifest(name)).isEmpty();
             assertThat(BackupNames.idOfLock(name)).isEmpty();
             assertThat(MarkerName.of(name)).isEmpty();
-            assertThat(VerificationName.of(name)).isEmpty();
+            assertThat(VerificationRecordName.of(name)).isEmpty();
             assertThat(DataFileName.of(name)).isEmpty();
-            assertThat(IndexEntry.parse(name)).isEmpty();
+            assertThat(WriterIndexEntry.parse(name)).isEmpty();
         }
     }
 }

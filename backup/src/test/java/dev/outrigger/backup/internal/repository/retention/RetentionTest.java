@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.repository.context.Ownership;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -71,7 +71,7 @@ class RetentionTest {
                             .findFirst(),
                     Optional.empty(),
                     Optional.empty(),
-                    Ownership.Standing.OWN));
+                    BackupOwnership.Standing.OWN));
         }
         return backups;
     }

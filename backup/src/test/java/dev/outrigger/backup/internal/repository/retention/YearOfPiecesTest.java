@@ -6,23 +6,23 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
-import dev.outrigger.backup.internal.operation.deletion.GarbageCollection;
+import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.operation.restore.DirectRestore;
-import dev.outrigger.backup.internal.operation.verify.Scrub;
+import dev.outrigger.backup.internal.operation.verify.VerifyAll;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Ownership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
-import dev.outrigger.backup.internal.repository.series.ListReading;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreId;
@@ -89,7 +89,7 @@ class YearOfPiecesTest {
     private final Map<Integer, byte[]> files = new TreeMap<>();
 
     private final Map<String, List<Integer>> numbersByBackup = new HashMap<>();
-    private final ListReading.History sweeps = new ListReading.History();
+    private final SweepReadPolicy.History sweeps = new SweepReadPolicy.History();
     private final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
     private final Traffic traffic = new Traffic();
     private TestLocation location;
@@ -111,7 +111,7 @@ class YearOfPiecesTest {
         night(DAYS, percent, true);
         Map<String, Long> lastRequests = traffic.takeRequests();
         traffic.readBytes.set(0);
-        Scrub.Result verified = new Scrub(context, repository, backup -> {}, JobControl.NONE).run();
+        VerifyAll.Result verified = new VerifyAll(context, repository, backup -> {}, JobControl.NONE).run();
         double downloaded = traffic.readBytes.get();
 
         List<String> kept = location.listedIds();
@@ -175,7 +175,7 @@ class YearOfPiecesTest {
                 new PieceSettings((at, rule) -> seriesLength, FILE_BYTES, directory.resolve("spool")),
                 usual.names(),
                 new KnownFiles(),
-                Ownership.OF_ALL);
+                BackupOwnership.OF_ALL);
     }
 
     /** @param daily whether the daily cleanup follows, which looks at the whole location and would take most of the test's time */
@@ -186,14 +186,14 @@ class YearOfPiecesTest {
         BackupExpiration expiration = new BackupExpiration(context, repository, JobControl.NONE);
         List<BackupId> expired = expiration.run(RetentionRule.of(POLICY));
         if (daily) {
-            new GarbageCollection(context, repository.knowing(tombstones), TestLocation.jobs(), JobControl.NONE)
+            new LocationCleanup(context, repository.knowing(tombstones), TestLocation.jobs(), JobControl.NONE)
                     .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
         } else {
-            ListReading reading = sweeps.afterBackup(repository.location(), context.writer());
+            SweepReadPolicy reading = sweeps.afterBackup(repository.location(), context.writer());
             new BackupDeletion(context, repository)
                     .finish(
                             expired,
-                            expiration.newestMember().map(SeriesFile.Member::series),
+                            expiration.newestMember().map(SeriesMarkName.Member::series),
                             reading,
                             JobControl.NONE);
         }

@@ -30,7 +30,7 @@ class ChangedPolicyTest {
 
         location.attempt(location.store, "node-1", "b1", "users", "empty").run();
 
-        assertThat(location.collectGarbage().orphans()).isZero();
+        assertThat(location.cleanUp().orphans()).isZero();
         assertThat(location.verify("b1").isFine()).isTrue();
         assertThat(location.store.pieces().list("", "", 1_000).stream()
                         .anyMatch(object -> PieceName.parse(object.name()).isPresent()))

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -103,12 +103,12 @@ class MillionsOfPiecesSweepTest {
 
         private void sweep() throws IOException {
             BackupRepository repository = new BackupRepository(
-                    Location.parse(TestLocation.LOCATION), withList(), ManifestSigner.NONE, Encryption.NONE);
-            Sweep sweep = new Sweep(
+                    Location.parse(TestLocation.LOCATION), withList(), ManifestSigner.NONE, EncryptionKeys.NONE);
+            PieceSweep sweep = new PieceSweep(
                     location.context(TestLocation.NODE, location.context().throttle(), 1),
                     repository,
                     JobControl.NONE,
-                    ListReading.ALWAYS);
+                    SweepReadPolicy.ALWAYS);
 
             sweep.run(List.of(first.series()), Set.of());
 

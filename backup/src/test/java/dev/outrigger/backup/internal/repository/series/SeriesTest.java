@@ -6,22 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
-import dev.outrigger.backup.internal.format.manifest.Stamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.RunId;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
-import dev.outrigger.backup.internal.format.names.VerificationName;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
-import dev.outrigger.backup.internal.operation.deletion.GcResult;
+import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
@@ -209,7 +209,7 @@ class SeriesTest {
                 "shard-0-users",
                 new StoreFullException("full", Location.parse("s3://bucket/full"), null));
         BackupAttempt partial = location.attempt(full, "node-1", "b3");
-        partial.stampWith(new Stamp("a", 1, 2, true, Stamp.Doubt.NONE, false));
+        partial.stampWith(new LineageStamp("a", 1, 2, true, LineageStamp.Doubt.NONE, false));
         assertThat(partial.run().status()).isEqualTo("partial");
 
         location.attempt(location.store, "node-1", "b4", "users").run();
@@ -225,11 +225,11 @@ class SeriesTest {
         List<StoredObject> before = pieces();
 
         delete("b1");
-        location.collectGarbage("job-b2");
+        location.cleanUp("job-b2");
         assertThat(pieces()).isEqualTo(before);
 
         location.attempt(location.store, "node-1", "b2").run();
-        location.collectGarbage();
+        location.cleanUp();
         assertThat(location.verify("b2").isFine()).isTrue();
         assertThatOnlyTheRunsRemainOf("b2");
     }
@@ -238,9 +238,9 @@ class SeriesTest {
     void theDryRunOfACollectionCountsThePiecesOfADeadWriter() throws Exception {
         location.crashAfter("COMMIT shard-0-users-b1.pieces", "node-1", "b1");
 
-        GcResult dry = location.dryCollection().run(Optional.empty());
+        CleanupResult dry = location.dryCollection().run(Optional.empty());
         assertThat(pieces()).isNotEmpty();
-        GcResult real = location.collectGarbage();
+        CleanupResult real = location.cleanUp();
 
         assertThat(dry).isEqualTo(real);
         assertThat(pieces()).isEmpty();
@@ -254,7 +254,7 @@ class SeriesTest {
             new BackupDeletion(location.context(), location.repository(location.store)).begin(new BackupId("b1"), true);
         });
 
-        new Sweep(location.context(), location.repository(paused), JobControl.NONE, ListReading.ALWAYS)
+        new PieceSweep(location.context(), location.repository(paused), JobControl.NONE, SweepReadPolicy.ALWAYS)
                 .runAll(Set.of());
 
         assertThat(manifest("b2").addedBytes()).isLessThan(manifest("b2").sizeBytes());
@@ -280,7 +280,7 @@ class SeriesTest {
 
         delete("b1");
 
-        assertThat(location.collectGarbage().orphans()).isEqualTo(before.size());
+        assertThat(location.cleanUp().orphans()).isEqualTo(before.size());
         assertThat(pieces()).isEqualTo(before);
     }
 
@@ -412,8 +412,8 @@ class SeriesTest {
                         .verifications()
                         .of(new BackupId("b2"))
                         .results())
-                .extracting(VerificationName::outcome)
-                .containsExactly(VerificationName.Outcome.DAMAGED);
+                .extracting(VerificationRecordName::outcome)
+                .containsExactly(VerificationRecordName.Outcome.DAMAGED);
     }
 
     @Test
@@ -444,7 +444,7 @@ class SeriesTest {
         damage("b1");
         location.store
                 .pieces()
-                .delete(new SeriesFile.DamageMark(manifest("b1").series().orElseThrow()).file());
+                .delete(new SeriesMarkName.DamageMark(manifest("b1").series().orElseThrow()).file());
 
         location.backup("b2");
 
@@ -495,7 +495,7 @@ class SeriesTest {
     }
 
     private void removeMemberFile(String id) throws Exception {
-        SeriesFile member = new SeriesFile.Member(manifest(id).series().orElseThrow(), new BackupId(id));
+        SeriesMarkName member = new SeriesMarkName.Member(manifest(id).series().orElseThrow(), new BackupId(id));
         location.store.pieces().delete(member.file());
     }
 
@@ -525,7 +525,7 @@ class SeriesTest {
 
     /** Lets the pieces of the content of a backup rot, and a verification find that. */
     private void damage(String id) throws Exception {
-        RunId run = manifest(id)
+        PieceGroupId run = manifest(id)
                 .table(new TableName("users"))
                 .orElseThrow()
                 .shards()
@@ -545,7 +545,8 @@ class SeriesTest {
 
     private SeriesBases basesOfNextBackup(BaseCache cache, MemoryStore through) throws Exception {
         BackupRepository repository = location.repository(through);
-        SeriesFile.Member next = new SeriesFile.Member(manifest("b1").series().orElseThrow(), new BackupId("next"));
+        SeriesMarkName.Member next =
+                new SeriesMarkName.Member(manifest("b1").series().orElseThrow(), new BackupId("next"));
         return cache.get(
                 new BaseCache.Key(repository.location(), next, "attempt"),
                 repository,
@@ -560,7 +561,7 @@ class SeriesTest {
     }
 
     private void assertThatOnlyTheRunsRemainOf(String... ids) throws Exception {
-        Set<RunId> named = new HashSet<>();
+        Set<PieceGroupId> named = new HashSet<>();
         for (String id : ids) {
             manifest(id).runs().forEach(named::add);
         }

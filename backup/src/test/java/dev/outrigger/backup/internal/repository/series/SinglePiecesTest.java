@@ -9,18 +9,18 @@ import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Encryption;
+import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.format.names.SeriesFile;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
-import dev.outrigger.backup.internal.operation.deletion.GcResult;
+import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
@@ -55,7 +55,7 @@ class SinglePiecesTest {
 
     private final Map<String, String> files = new TreeMap<>();
     private final RecordingControl control = new RecordingControl();
-    private final ListReading.History history = new ListReading.History();
+    private final SweepReadPolicy.History history = new SweepReadPolicy.History();
     private TestLocation location;
 
     @BeforeEach
@@ -88,7 +88,7 @@ class SinglePiecesTest {
         backUp("b3");
 
         assertThat(named("b3")).anyMatch(name -> name.contains("~b1~"));
-        assertThat(location.collectGarbage().orphans()).isZero();
+        assertThat(location.cleanUp().orphans()).isZero();
         assertThat(location.repository(location.store).verifications().damaged())
                 .isEmpty();
         assertThat(location.verify("b3").isFine()).isTrue();
@@ -99,9 +99,9 @@ class SinglePiecesTest {
         backUp("b1", "b2");
         Set<String> before = stored();
 
-        GcResult dry = deletion().dryRun(new BackupId("b1"), JobControl.NONE);
+        CleanupResult dry = deletion().dryRun(new BackupId("b1"), JobControl.NONE);
         assertThat(stored()).isEqualTo(before);
-        GcResult real = delete("b1");
+        CleanupResult real = delete("b1");
 
         assertThat(real.files()).isEqualTo(2 + before.size() - stored().size()).isEqualTo(dry.files());
         assertThat(real.bytes()).isEqualTo(dry.bytes());
@@ -112,13 +112,13 @@ class SinglePiecesTest {
         backUp("b1", "b2", "b3", "b4");
         markDeleted("b1");
         markDeleted("b2");
-        Sweep once = new Sweep(
-                location.context(), location.repository(location.store).dryRun(), control, ListReading.ALWAYS);
+        PieceSweep once = new PieceSweep(
+                location.context(), location.repository(location.store).dryRun(), control, SweepReadPolicy.ALWAYS);
         once.runAll(Set.of());
         List<String> reads = new CopyOnWriteArrayList<>();
 
-        Sweep inParts =
-                new Sweep(location.context(), location.repository(recording(reads)), control, ListReading.ALWAYS, 1);
+        PieceSweep inParts = new PieceSweep(
+                location.context(), location.repository(recording(reads)), control, SweepReadPolicy.ALWAYS, 1);
         inParts.runAll(Set.of());
 
         assertThat(reads).hasSizeGreaterThan(2);
@@ -145,7 +145,7 @@ class SinglePiecesTest {
             default -> assertThat(fault).isEqualTo("unreadable");
         }
 
-        sweep(store, ListReading.ALWAYS);
+        sweep(store, SweepReadPolicy.ALWAYS);
 
         assertThat(stored()).isEqualTo(expected);
         assertThat(control.messages())
@@ -165,14 +165,14 @@ class SinglePiecesTest {
         write("b2", forged);
         location.write(TestLocation.manifestName("b2"), manifest.getBytes(US_ASCII));
 
-        sweep(location.store, ListReading.ALWAYS);
+        sweep(location.store, SweepReadPolicy.ALWAYS);
 
         assertThat(stored()).isEqualTo(before);
     }
 
     @Test
     void encryptedPiecesAreRemovedWithoutThePrivateKey() throws Exception {
-        use(location.withKeys(Encryption.of(TestKey.ONLINE.recipients(), Identities.NONE)));
+        use(location.withKeys(EncryptionKeys.of(TestKey.ONLINE.recipients(), Identities.NONE)));
         backUp("b1", "b2");
 
         delete("b1");
@@ -195,7 +195,7 @@ class SinglePiecesTest {
             }
         });
 
-        assertThatThrownBy(() -> sweep(failing, ListReading.ALWAYS)).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> sweep(failing, SweepReadPolicy.ALWAYS)).isInstanceOf(StoreException.class);
 
         assertThat(stored()).isEqualTo(before);
     }
@@ -217,11 +217,11 @@ class SinglePiecesTest {
                 beforeList
                         ? before(Operation.READ, listOf("b2")::equals, 1, overtake)
                         : before(Operation.READ, TestLocation.manifestName("b2")::equals, 2, overtake),
-                ListReading.ALWAYS);
+                SweepReadPolicy.ALWAYS);
 
         assertThat(named("b3")).anyMatch(name -> name.contains("~b1~")).anyMatch(name -> name.contains("~b2~"));
         assertThat(location.verify("b3").isFine()).isTrue();
-        location.collectGarbage();
+        location.cleanUp();
         assertThat(stored()).isEqualTo(named("b3"));
     }
 
@@ -235,12 +235,12 @@ class SinglePiecesTest {
         SeriesId series =
                 PieceName.parsePath(before.iterator().next()).orElseThrow().series();
         Step hideMembers = () -> {
-            for (SeriesFile.Member member : pieces.members(List.of(series))) {
+            for (SeriesMarkName.Member member : pieces.members(List.of(series))) {
                 location.store.pieces().delete(member.file());
             }
         };
 
-        sweep(before(Operation.LIST, name -> name.endsWith("-member~"), 2, hideMembers), ListReading.ALWAYS);
+        sweep(before(Operation.LIST, name -> name.endsWith("-member~"), 2, hideMembers), SweepReadPolicy.ALWAYS);
 
         assertThat(stored()).isEqualTo(before);
         assertThat(control.messages()).singleElement().asString().contains("has just lost its membership file");
@@ -258,7 +258,7 @@ class SinglePiecesTest {
                     location.tables.put("users", first);
                     location.backup("b3", "users");
                 }),
-                ListReading.ALWAYS);
+                SweepReadPolicy.ALWAYS);
 
         assertThat(stored()).isEqualTo(named("b2", "b3"));
     }
@@ -278,20 +278,21 @@ class SinglePiecesTest {
     @Test
     void noListIsReadInASeriesWithoutADeletionOrWithAnUnfinishedBackup() throws Exception {
         backUp("b1", "b2");
-        assertThat(listsReadBy(ListReading.ALWAYS)).isEmpty();
+        assertThat(listsReadBy(SweepReadPolicy.ALWAYS)).isEmpty();
 
         markDeleted("b1");
         location.crashAfter("COMMIT shard-0-users-b3.pieces", "node-1", "b3", "users");
-        assertThat(listsReadBy(ListReading.ALWAYS)).isEmpty();
+        assertThat(listsReadBy(SweepReadPolicy.ALWAYS)).isEmpty();
     }
 
     @Test
     void aRoutineSweepReadsEachListOnceAfterADeletionAndThenNoMore() throws Exception {
-        ListReading routine = history.routine(AT, WRITER);
+        SweepReadPolicy routine = history.routine(AT, WRITER);
         backUp("b1", "b2", "b3");
         markDeleted("b1");
 
-        new Sweep(location.context(), location.repository(location.store).dryRun(), control, routine).runAll(Set.of());
+        new PieceSweep(location.context(), location.repository(location.store).dryRun(), control, routine)
+                .runAll(Set.of());
         assertThat(listsReadBy(routine)).containsExactlyInAnyOrder(listOf("b2"), listOf("b3"));
         backUp("b4");
         assertThat(listsReadBy(routine)).isEmpty();
@@ -365,14 +366,14 @@ class SinglePiecesTest {
         deletion().begin(new BackupId(id), true);
     }
 
-    private GcResult delete(String id) throws Exception {
+    private CleanupResult delete(String id) throws Exception {
         markDeleted(id);
         return deletion().finish(new BackupId(id), JobControl.NONE);
     }
 
     /** On one thread, so that a pause stops all of it. */
-    private void sweep(MemoryStore store, ListReading reading) throws IOException {
-        new Sweep(
+    private void sweep(MemoryStore store, SweepReadPolicy reading) throws IOException {
+        new PieceSweep(
                         location.context(TestLocation.NODE, location.context().throttle(), 1),
                         location.repository(store),
                         control,
@@ -380,7 +381,7 @@ class SinglePiecesTest {
                 .runAll(Set.of());
     }
 
-    private List<String> listsReadBy(ListReading reading) throws IOException {
+    private List<String> listsReadBy(SweepReadPolicy reading) throws IOException {
         List<String> reads = new CopyOnWriteArrayList<>();
         sweep(recording(reads), reading);
         return reads;

@@ -66,7 +66,7 @@ class BackupArchitectureTest {
                                 && Set.of("delete", "removeUnfinished").contains(call.getName()))
                         .filter(caller -> !caller.isAssignableTo(STORE.getName()))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("FileRemoval", "PieceStore", "Records");
+                .containsOnly("FileRemoval", "PieceStore", "RecordFiles");
     }
 
     /** A marker and the result of a verification contain names, which are read as they are. */
@@ -110,7 +110,7 @@ class BackupArchitectureTest {
         Stream<JavaClass> either = BACKUP.stream()
                 .filter(outside("internal.node.cluster")
                         .negate()
-                        .or(type -> file(type).equals("SingleNode")));
+                        .or(type -> file(type).equals("SingleNodeTopology")));
         assertThat(either.flatMap(BackupArchitectureTest::users)
                         .filter(outside("internal.node.cluster"))
                         .map(BackupArchitectureTest::file))
@@ -131,7 +131,7 @@ class BackupArchitectureTest {
                         "node.Topology",
                         "operation.create.TableWriter",
                         "job.RestoreService$Coordinator",
-                        "job.RehearsalTask$Rehearsal",
+                        "job.TestRestoreTask$TestRestore",
                         "job.RestoreTask",
                         "job.schedule.BackupScheduler")
                 .map(name -> type("internal." + name))

@@ -399,8 +399,8 @@ class BackupGuidesTest {
         ShardPlacement placement = new TwoReplicas(new NodeAddress(notes.name()), members);
         Supplier<SecretValue> token = () -> SecretValue.of(AdminClient.TOKEN);
         BackupsBuilder alone = notes.builder(location);
-        Started sidecar = start(
-                call("backup-source", BackupsBuilder.class, "ClusterMember.inCluster", alone, placement, token, plans));
+        Started sidecar = start(call(
+                "backup-source", BackupsBuilder.class, "ClusterTopology.inCluster", alone, placement, token, plans));
         members.put(
                 placement.self(),
                 URI.create("http://127.0.0.1:" + sidecar.client().port()));

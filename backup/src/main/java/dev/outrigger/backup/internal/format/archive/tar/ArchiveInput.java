@@ -21,15 +21,15 @@ public final class ArchiveInput implements AutoCloseable {
     private final long expectedRawBytes;
     private final CompressedInput stored;
     private final ZstdInputStreamNoFinalizer zstd;
-    private final RawInput raw;
-    private final TarEntries entries;
+    private final DecompressedInput raw;
+    private final TarHeaderReader entries;
 
     public ArchiveInput(CompressedInput stored, long expectedRawBytes) throws IOException {
         this.expectedRawBytes = expectedRawBytes;
         this.stored = stored;
         zstd = new ZstdInputStreamNoFinalizer(new FramedInput(stored), RecyclingBufferPool.INSTANCE);
-        raw = new RawInput(zstd, expectedRawBytes);
-        entries = new TarEntries(raw);
+        raw = new DecompressedInput(zstd, expectedRawBytes);
+        entries = new TarHeaderReader(raw);
     }
 
     /** Returns the next entry; empty at the end of the tar. Called after the content of the previous entry was read. */

@@ -4,11 +4,11 @@ import dev.outrigger.backup.internal.base.disk.BlockInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Checks the {@linkplain ZstdFrames frames} of compressed data before the decompressor gets it. Not thread-safe. */
+/** Checks the {@linkplain ZstdFrameCheck frames} of compressed data before the decompressor gets it. Not thread-safe. */
 final class FramedInput extends BlockInputStream {
 
     private final InputStream in;
-    private final ZstdFrames frames = new ZstdFrames();
+    private final ZstdFrameCheck frames = new ZstdFrameCheck();
 
     FramedInput(InputStream in) {
         this.in = in;

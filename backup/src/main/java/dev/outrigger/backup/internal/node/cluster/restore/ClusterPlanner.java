@@ -117,7 +117,7 @@ public final class ClusterPlanner {
     }
 
     private String describeMissing(PlannedTable table) {
-        String pending = Obstacles.names(table.pendingSwaps());
+        String pending = AwaitedMembers.names(table.pendingSwaps());
         return pending.isEmpty()
                 ? Replicas.of(placement, table)
                         .map(replicas -> replicas.describeMissing(table))

@@ -40,8 +40,8 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     private final Set<RestoreId> submitting = ConcurrentHashMap.newKeySet();
 
     private final JobServices services;
-    private final Predicate<RestoreId> isRehearsal;
-    private final ClaimLeases leases;
+    private final Predicate<RestoreId> isTestRestore;
+    private final BackupClaimExpiry leases;
 
     /** The restores that have waited for a backup at the last call of {@link #admit}. */
     private final Set<RestoreId> heldBack = ConcurrentHashMap.newKeySet();
@@ -50,20 +50,20 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
      * Creates the restores of a member.
      *
      * @param answers asks the sidecar of a member, and tells whether it has answered
-     * @param isRehearsal tells whether a rehearsal with this id runs on this member now
+     * @param isTestRestore tells whether a test restore with this id runs on this member now
      */
     public ClusterRestores(
             JobServices services,
             ShardPlacement placement,
             Predicate<NodeAddress> answers,
-            Predicate<RestoreId> isRehearsal,
-            ClaimLeases leases) {
+            Predicate<RestoreId> isTestRestore,
+            BackupClaimExpiry leases) {
         this.leases = leases;
         this.services = services;
         this.planner = new ClusterPlanner(services.restore(), placement);
         this.placement = placement;
         this.answers = answers;
-        this.isRehearsal = isRehearsal;
+        this.isTestRestore = isTestRestore;
     }
 
     @Override
@@ -73,13 +73,13 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     @Override
     public Optional<String> whyWait(RestorePlan plan) throws IOException {
-        Obstacles obstacles = obstacles(plan);
+        AwaitedMembers obstacles = obstacles(plan);
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(obstacles.describe("The restore would wait for"));
     }
 
     /** Finds what a restore waits for. Blocks until the members that have work left have answered, or have timed out. */
-    Obstacles obstacles(RestorePlan plan) throws IOException {
-        return Obstacles.find(plan, placement, answers);
+    AwaitedMembers obstacles(RestorePlan plan) throws IOException {
+        return AwaitedMembers.find(plan, placement, answers);
     }
 
     @Override
@@ -188,8 +188,8 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     }
 
     @Override
-    public boolean isRehearsal(RestoreId restore) {
-        return isRehearsal.test(restore);
+    public boolean isTestRestore(RestoreId restore) {
+        return isTestRestore.test(restore);
     }
 
     @Override

@@ -25,7 +25,7 @@ import java.util.Optional;
  * Follows a restore that all members of a cluster run, as a task of its coordinator. Reports the progress, cancels the plan if the job is
  * canceled, and records the outcome. The members do not depend on this task.
  *
- * <p>If all members that have work left have an {@linkplain Obstacles obstacle}, the job waits like that of a single node for its store. When it
+ * <p>If all members that have work left have an {@linkplain AwaitedMembers obstacle}, the job waits like that of a single node for its store. When it
  * may not wait any more, it fails the tables that are not live. Live tables stay in the plan until all members have put them in place.
  */
 public final class FollowRestoreTask extends RestoreTask {
@@ -47,7 +47,7 @@ public final class FollowRestoreTask extends RestoreTask {
     private boolean isDone;
 
     private Instant nextCheck = Instant.MIN;
-    private Obstacles obstacles = Obstacles.NONE;
+    private AwaitedMembers obstacles = AwaitedMembers.NONE;
 
     /** Whether the restore was blocked at the last check. */
     private boolean wasBlocked;
@@ -115,7 +115,7 @@ public final class FollowRestoreTask extends RestoreTask {
         isDone = progress.isDone() && !plan.isDraft(); // The request of a draft may still fail.
         String waits = isDone || obstacles.isEmpty()
                 ? ""
-                : "waits for " + Obstacles.names(obstacles.reasons().keySet()) + "; ";
+                : "waits for " + AwaitedMembers.names(obstacles.reasons().keySet()) + "; ";
         control.progress(TaskProgress.ofPhase(WaitPhase.shorten(waits + progress.phase()))
                 .shards(progress.done(), progress.total()));
     }
@@ -126,8 +126,8 @@ public final class FollowRestoreTask extends RestoreTask {
 
     /** Looks for obstacles, and logs them if they concern other members than before. Tells whether they block the restore. */
     private boolean findObstacles(RestorePlan plan) throws IOException {
-        Obstacles before = obstacles;
-        obstacles = plan.isDraft() ? Obstacles.NONE : restores.obstacles(plan);
+        AwaitedMembers before = obstacles;
+        obstacles = plan.isDraft() ? AwaitedMembers.NONE : restores.obstacles(plan);
         if (!obstacles.isEmpty()
                 && !obstacles.reasons().keySet().equals(before.reasons().keySet())) {
             control.log(obstacles.describe("The restore waits for"));
@@ -173,7 +173,7 @@ public final class FollowRestoreTask extends RestoreTask {
                 table.state(),
                 late.isEmpty()
                         ? table.error()
-                        : Optional.of("The table is restored, but not yet in place on " + Obstacles.names(late)
+                        : Optional.of("The table is restored, but not yet in place on " + AwaitedMembers.names(late)
                                 + ". Start or repair each of these members, which then finishes by itself."));
     }
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node.cluster.restore;
 
-import dev.outrigger.backup.internal.host.JobPauses;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.node.cluster.restore.RestoreWorkers.Kind;
 import dev.outrigger.backup.internal.operation.restore.MemberRestore;
@@ -91,7 +91,7 @@ public final class Reconciler {
         this.others = others;
         this.plans = new RestorePlans(context.plans());
         this.workers = new RestoreWorkers(staging, others, clock, node::nanoTime, node, node::retries);
-        this.errorPrefix = "Member " + Obstacles.names(Set.of(placement.self())) + " could not do its part. ";
+        this.errorPrefix = "Member " + AwaitedMembers.names(Set.of(placement.self())) + " could not do its part. ";
         this.memberRestore = new MemberRestore(
                 context,
                 placement.self(),
@@ -148,8 +148,8 @@ public final class Reconciler {
         /** Ends the pause of the job of a restore, if it waits. Called when the restore is done. */
         void resumeJob(RestoreId restore);
 
-        /** Tells whether this is a rehearsal that runs on this node now. It has no plan. */
-        boolean isRehearsal(RestoreId restore);
+        /** Tells whether this is a test restore that runs on this node now. It has no plan. */
+        boolean isTestRestore(RestoreId restore);
 
         /** Called when the plan of a restore is removed: its backup can be deleted now. */
         void endProtection(RestorePlan plan);
@@ -196,7 +196,8 @@ public final class Reconciler {
         planned.addAll(found.unreadable());
         if (orphanRemovalPending && !workers.isBusyExcept(planned)) {
             workers.forgetExcept(planned);
-            OrphanedStaging.remove(context.target(), restore -> planned.contains(restore) || node.isRehearsal(restore));
+            OrphanedStaging.remove(
+                    context.target(), restore -> planned.contains(restore) || node.isTestRestore(restore));
             orphanRemovalPending = false;
         }
     }
@@ -239,10 +240,12 @@ public final class Reconciler {
 
     /** The pause bears the id of the restore, since only the coordinator has a job for it. */
     private void swap(Staging key, JobControl control) throws Exception {
-        new JobPauses(node.pauses(), new Pauses.Job("restore", key.restore().value())).runJob(() -> {
-            memberRestore.swap(key, control);
-            return true;
-        });
+        new HostPauseRecorder(
+                        node.pauses(), new Pauses.Job("restore", key.restore().value()))
+                .runJob(() -> {
+                    memberRestore.swap(key, control);
+                    return true;
+                });
     }
 
     private void stage(RestorePlan plan, PlannedTable table, Staging key) throws IOException {

@@ -68,7 +68,7 @@ record Replicas(Map<Integer, Set<NodeAddress>> members) {
     /** Describes for people which members have not copied all their shards yet: {@code , not yet on n1, n3}. Empty if all have. */
     String describeMissing(PlannedTable table) {
         Set<NodeAddress> missing = missing(table);
-        return missing.isEmpty() ? "" : ", not yet on " + Obstacles.names(missing);
+        return missing.isEmpty() ? "" : ", not yet on " + AwaitedMembers.names(missing);
     }
 
     /** Returns the table in its next state. A staged table goes back to staging if replicas are missing. */

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.StoreWatch;
+import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.repository.context.TransferSlot;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
@@ -208,7 +208,7 @@ final class RestoreWorkers {
         private final Staging key;
         private final Kind kind;
         private final Step step;
-        private final StoreWatch watch;
+        private final StoreWaitTracker watch;
         private final AtomicLong doneBytes = new AtomicLong();
         private volatile long downloadBytes;
         private volatile boolean stopped;
@@ -219,7 +219,9 @@ final class RestoreWorkers {
             this.key = key;
             this.kind = kind;
             this.step = step;
-            this.watch = kind == Kind.STAGE ? new StoreWatch(nanoTime, downloads, () -> {}) : new StoreWatch(nanoTime);
+            this.watch = kind == Kind.STAGE
+                    ? new StoreWaitTracker(nanoTime, downloads, () -> {})
+                    : new StoreWaitTracker(nanoTime);
         }
 
         @Override
@@ -270,7 +272,7 @@ final class RestoreWorkers {
         }
 
         @Override
-        public StoreWatch watch() {
+        public StoreWaitTracker watch() {
             return watch;
         }
 

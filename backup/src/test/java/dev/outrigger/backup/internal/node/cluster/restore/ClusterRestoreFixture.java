@@ -7,7 +7,7 @@ import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.TestTables;
-import dev.outrigger.backup.internal.operation.restore.DryRun;
+import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
@@ -156,7 +156,7 @@ public final class ClusterRestoreFixture {
         public void submit(RestoreMode mode) throws Exception {
             RestoreContext site = context(plans);
             RestorePlan plan = new RestorePlanner(site, repository(sharedStore), (table, shard) -> true)
-                    .plan(RESTORE, RestoreFixture.request(mode), DryRun.METADATA);
+                    .plan(RESTORE, RestoreFixture.request(mode), DryRunDepth.METADATA);
             new ClusterPlanner(site, this).publish(plan, () -> "job");
             followsRestore = true;
         }
@@ -297,7 +297,7 @@ public final class ClusterRestoreFixture {
         }
 
         @Override
-        public boolean isRehearsal(RestoreId restore) {
+        public boolean isTestRestore(RestoreId restore) {
             return false;
         }
 

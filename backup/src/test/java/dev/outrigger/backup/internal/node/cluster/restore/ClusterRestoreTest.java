@@ -14,7 +14,7 @@ import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.operation.restore.DryRun;
+import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
@@ -274,7 +274,7 @@ public class ClusterRestoreTest {
         assertThat(n3.missingTables.get(RESTORE)).containsExactlyInAnyOrder(ORDERS, USERS);
         RestoreContext context = RestoreFixture.context(n2.tables, fixture.plans, 1);
         RestorePlan later = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
-                .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
+                .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
         assertThatThrownBy(() -> new ClusterPlanner(context, n2).publish(later, () -> "job"))
                 .as("n3 would replace its data by that of the first restore")
                 .hasMessageContaining("and it is not yet in place on n3");
@@ -349,7 +349,7 @@ public class ClusterRestoreTest {
         ClusterRestoreFixture.Member n1 = fixture.members.get(N1);
         RestoreContext context = RestoreFixture.context(n1.tables, slow, 1);
         RestorePlan plan = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
-                .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
+                .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
         assertThatThrownBy(() -> new ClusterPlanner(context, n1).publish(plan, () -> "job"))
                 .isInstanceOf(RejectedRequestException.class)
                 .hasMessage(
@@ -365,7 +365,7 @@ public class ClusterRestoreTest {
         ClusterRestoreFixture fixture = newFixture();
         RestoreContext context = RestoreFixture.context(fixture.members.get(N3).tables, fixture.plans, 1);
         RestorePlan plan = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
-                .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRun.METADATA);
+                .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
         new RestorePlans(fixture.plans).create(plan.draftedBy(N3));
         fixture.members.get(N3).kill();
         assertThat(fixture.rounds(5, backup)).isEqualTo(5);

@@ -1,0 +1,53 @@
+package dev.outrigger.backup;
+
+import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;
+import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps the state, the backups and the key files out of the tables of the host, since a restore would replace them. */
+final class DirectoryOverlapCheck {
+
+    private DirectoryOverlapCheck() {}
+
+    /** @throws IllegalArgumentException if the host has declared a table that contains one of them */
+    static void reserve(BackupsBuilder settings) throws IOException {
+        List<Location> locations = new ArrayList<>(settings.roots);
+        locations.addAll(settings.policies.locations());
+        for (TableLayout layout : List.of(TableLayout.of(settings.source), TableLayout.of(settings.target))) {
+            for (Path directory : JobStores.directories(settings.stateDirectory)) {
+                layout.reserve("the state of backups", directory);
+            }
+            for (String name : List.of(ReplacementStateFile.NAME, ToolRestores.NAME, RestoreWait.NAME)) {
+                layout.reserveFile(settings.stateDirectory.resolve(name));
+            }
+            for (Location location : locations) {
+                if (location instanceof FileLocation file) {
+                    layout.reserve("backups", file.directory());
+                }
+            }
+            for (KeyFile file : settings.keySources.files()) {
+                requireOutside(layout, file);
+            }
+        }
+    }
+
+    private static void requireOutside(TableLayout layout, KeyFile file) throws IOException {
+        Path directory = file.path().getParent();
+        Optional<TableName> table = directory == null ? Optional.empty() : layout.tableAround(directory);
+        if (table.isPresent()) {
+            throw new IllegalArgumentException(file.name() + " is within table " + table.get()
+                    + ", so a backup would copy it, and a restore remove it. Move the file out of the tables.");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.outrigger.backup;
+
+import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.text.TypedValues;
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The rate of bytes that an operator has set for backups, verifications and test restores. */
+final class OperatorRateLimit {
+
+    /** A lower number was meant in another unit, as other tools have it. With it, no backup would ever end. */
+    static final long MIN_BYTES_PER_SECOND = 100_000;
+
+    private static final Pattern RATE =
+            Pattern.compile("\\+?([0-9]{1,18}(?:\\.[0-9]{1,9})?) ?(?:([kKmMgG])([iI]?))?([bB]?)(?:/s)?");
+
+    private OperatorRateLimit() {}
+
+    /**
+     * Reads bytes per second, such as {@code 50MB}, {@code 1.5 GiB/s} or {@code 50Mi}.
+     *
+     * @return empty for {@code none}
+     * @throws IllegalArgumentException for other text, and for a rate that is too low
+     */
+    static OptionalLong parse(String text) {
+        if (TypedValues.is(text, "none")) {
+            return OptionalLong.empty();
+        }
+        Matcher rate = RATE.matcher(text.strip());
+        // "Mb" means megabits.
+        if (!rate.matches() || text.matches(".*[KMG]i?b.*")) {
+            throw new IllegalArgumentException("no rate of bytes");
+        }
+        String prefix = rate.group(2);
+        BigDecimal unit = prefix == null
+                ? BigDecimal.ONE
+                : BigDecimal.valueOf(rate.group(3).isEmpty() ? 1_000 : 1_024)
+                        .pow("kmg".indexOf(prefix.toLowerCase(Locale.ROOT)) + 1);
+        long bytes = new BigDecimal(rate.group(1))
+                .multiply(unit)
+                .min(BigDecimal.valueOf(Long.MAX_VALUE))
+                .longValue();
+        if (bytes < MIN_BYTES_PER_SECOND) {
+            throw new IllegalArgumentException("too low");
+        }
+        return OptionalLong.of(bytes);
+    }
+
+    /** Returns a throttle that keeps to both the host's throttle and the rate. Its users share the rate. */
+    static Throttle throttle(Throttle ofHost, OptionalLong bytesPerSecond) {
+        if (bytesPerSecond.isEmpty()) {
+            return ofHost;
+        }
+        Throttle rate = Throttle.bytesPerSecond(bytesPerSecond.getAsLong());
+        // Both count what they permit. So the rate is first asked for no bytes, or waiting for it would use up the
+        // host's budget, which restores need.
+        Throttle whenRateIsFree = bytes -> rate.delay(0);
+        return whenRateIsFree.and(ofHost).and(rate);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.outrigger.backup.directory;
+
+import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+
+/** The linked files of a table that have changed after its last snapshot. The next snapshot copies them. Safe for use by many threads. */
+final class ChangedLinkedFiles {
+
+    /** By identity, or by name where files have none. Guarded by this. */
+    private final Set<Object> files = new HashSet<>();
+
+    synchronized void add(LiveFile file) {
+        files.add(keyOf(file));
+    }
+
+    synchronized boolean isEmpty() {
+        return files.isEmpty();
+    }
+
+    /** Moves the files to a new object, so that they count for one snapshot only. */
+    synchronized ChangedLinkedFiles take() {
+        ChangedLinkedFiles taken = new ChangedLinkedFiles();
+        taken.files.addAll(files);
+        files.clear();
+        return taken;
+    }
+
+    /** Tells whether a file may stay a link in a snapshot that follows a stale one. Copies of such files could take hours. */
+    synchronized boolean spares(LiveFile file, boolean isImmutable, Use use) {
+        return isImmutable && use.equals(Use.NONE) && !files.contains(keyOf(file));
+    }
+
+    private static Object keyOf(LiveFile file) {
+        return Objects.requireNonNullElse(file.identity(), file.name());
+    }
+}

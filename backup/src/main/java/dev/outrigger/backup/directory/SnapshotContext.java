@@ -1,0 +1,37 @@
+package dev.outrigger.backup.directory;
+
+import static java.util.concurrent.TimeUnit.HOURS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
+import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * What holds for all snapshots that are taken together.
+ *
+ * @param open before any table was closed
+ * @param now the time of the file system in nanoseconds. That of a file server can differ from the time of this machine
+ * @param copiesAll whether the last snapshot of one of the tables was stale, so that only immutable files are linked
+ */
+record SnapshotContext(OpenFiles open, long now, boolean copiesAll, FileCopier copier) {
+
+    static final long RECENT_NANOS = IdleFileCheck.MIN_AGE_NANOS;
+
+    /** To close a table takes time, and changes files. Later times are those of a wrong clock. */
+    private static final long CLOSING_NANOS = HOURS.toNanos(1);
+
+    /** @param temporary a directory on the file system of the tables */
+    static SnapshotContext begin(OpenFiles open, Path temporary, boolean copiesAll) throws IOException {
+        Path clock = Files.createFile(temporary.resolve("now"));
+        long now = Files.getLastModifiedTime(clock).to(NANOSECONDS);
+        Files.delete(clock);
+        return new SnapshotContext(open, now, copiesAll, new FileCopier(temporary));
+    }
+
+    boolean isRecent(LiveFile file) {
+        return file.modified() >= now - RECENT_NANOS && file.modified() <= now + CLOSING_NANOS;
+    }
+}

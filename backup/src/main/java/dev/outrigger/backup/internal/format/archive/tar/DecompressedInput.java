@@ -1,0 +1,34 @@
+package dev.outrigger.backup.internal.format.archive.tar;
+
+import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** Reads the tar from the decompressor, and counts it. Returns no more bytes than expected. Not thread-safe. */
+final class DecompressedInput extends BlockInputStream {
+
+    private final InputStream in;
+    private final long maxBytes;
+    private long bytes;
+
+    DecompressedInput(InputStream in, long maxBytes) {
+        this.in = new BufferedInputStream(in, (int) Math.max(1, Math.min(64 << 10, maxBytes)));
+        this.maxBytes = maxBytes;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        int got = in.read(target, offset, length);
+        bytes += Math.max(0, got);
+        if (bytes > maxBytes) {
+            throw new CorruptArchiveException("the archive unpacks to more bytes than the recorded " + maxBytes);
+        }
+        return got;
+    }
+
+    /** Returns how many bytes were read. */
+    long bytes() {
+        return bytes;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.outrigger.backup.internal.format.manifest;
+
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonWriter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Tells which data a backup comes from, and what its node knew when it began the backup. A writer's name cannot tell that, since a copy
+ * or a replacement of the node has the same name.
+ *
+ * @param process a random id of the process that has made the backup. No copy of a volume has it, since a copy starts its own process
+ * @param number counts the attempts of that process at backups, from 1
+ * @param seen the highest sequence number among the writer's backups that the location had; 0 if it had none, and the largest
+ *     possible number if the node has not looked
+ * @param ofAllTables whether all tables of the node were requested
+ * @param doubt what the replacement notice said
+ * @param held whether the notice had a hold at this location. Only then can the location show that it was dismissed
+ */
+public record LineageStamp(String process, long number, long seen, boolean ofAllTables, Doubt doubt, boolean held) {
+
+    private static final Pattern PROCESS = Pattern.compile("[0-9a-f]{1,64}");
+
+    /** Why the data of a node may not be the data that an operator wants back. */
+    public enum Doubt {
+        NONE,
+        /** The node has new data, and its writer has older backups. */
+        NEW_DATA,
+        /** Other data has been backed up under the writer's name too, such as that of a copy. */
+        OTHER_DATA;
+
+        private String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** A doubt that only a later version knows is a doubt all the same. */
+        private static Doubt of(String label) {
+            return Stream.of(values())
+                    .filter(doubt -> doubt.label().equals(label))
+                    .findFirst()
+                    .orElse(OTHER_DATA);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the process or the number is malformed */
+    public LineageStamp {
+        if (!PROCESS.matcher(process).matches() || number < 1) {
+            throw new IllegalArgumentException(
+                    "stamp: malformed (expected: a hexadecimal process, and a number from 1)");
+        }
+    }
+
+    void write(JsonWriter json) {
+        json.object(
+                "stamp",
+                fields -> fields.field("process", process)
+                        .field("number", number)
+                        .field("seen", seen)
+                        .field("all_tables", ofAllTables)
+                        .field("doubt", doubt.label())
+                        .field("held", held));
+    }
+
+    static Optional<LineageStamp> read(JsonObject manifest) {
+        return manifest.optionalObject("stamp")
+                .map(json -> new LineageStamp(
+                        json.string("process"),
+                        json.longValue("number"),
+                        json.longValue("seen"),
+                        json.optionalBoolean("all_tables").orElse(false),
+                        Doubt.of(json.string("doubt")),
+                        json.optionalBoolean("held").orElse(false)));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.outrigger.backup.internal.host;
+
+import dev.outrigger.health.internal.Pauses;
+import java.util.concurrent.Callable;
+
+/** Records when one job pauses the host, so that the liveness checks of its node are excused. Safe for use by many threads. */
+public final class HostPauseRecorder {
+
+    /** By thread, since nothing else leads from a job through a wrapper of the host to its tables. Set only while a job runs. */
+    private static final ThreadLocal<HostPauseRecorder> CURRENT = new ThreadLocal<>();
+
+    private final Pauses pauses;
+    private final Pauses.Job job;
+
+    /** @param pauses those of the node that runs the job */
+    public HostPauseRecorder(Pauses pauses, Pauses.Job job) {
+        this.pauses = pauses;
+        this.job = job;
+    }
+
+    /** Returns those of the job that this thread runs. Without one, the host has paused itself, and no monitor reads the result. */
+    public static HostPauseRecorder current() {
+        HostPauseRecorder current = CURRENT.get();
+        return current != null ? current : new HostPauseRecorder(new Pauses(), new Pauses.Job("no job", ""));
+    }
+
+    /**
+     * Runs a call of a source or a target that takes a snapshot or puts a table in place. The whole call is a pause, unless it goes
+     * straight to tables of the library, which record exactly when they pause.
+     */
+    public static <T> T callHost(Object host, Callable<T> call) throws Exception {
+        return host instanceof TableLayoutOwner ? call.call() : current().during(call);
+    }
+
+    /** Runs work of the job on this thread, which runs no other job. */
+    public <T> T runJob(Callable<T> work) throws Exception {
+        CURRENT.set(this);
+        try {
+            return work.call();
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    /** Runs an action as a pause. */
+    public <T> T during(Callable<T> action) throws Exception {
+        Pauses.Pause pause = begin();
+        try {
+            return action.call();
+        } finally {
+            pause.end();
+        }
+    }
+
+    /** Begins a pause, which the caller ends. It may outlast the job. */
+    public Pauses.Pause begin() {
+        return pauses.begin(job);
+    }
+}

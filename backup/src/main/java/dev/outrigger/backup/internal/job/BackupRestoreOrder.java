@@ -1,0 +1,284 @@
+package dev.outrigger.backup.internal.job;
+
+import dev.outrigger.backup.internal.job.BackupClaim.State;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.result.BackupResult;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
+import dev.outrigger.backup.internal.operation.restore.PlannedTable;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.StoreErrorFormat;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Orders the backups and restores of the same tables, so that no backup spans a restore.
+ *
+ * <p>A backup writes its {@link BackupClaim}, and then reads the plans of restores. A restore writes its plan, and then reads the claims. So
+ * at least one of them sees the other. A restore waits for a backup that an operator has requested before it, and revokes the claim of any
+ * other that has begun. None of this needs the store of the backups.
+ *
+ * <p>Safe for use by many threads. Holds no lock, since the plan store of a host may hang.
+ */
+public final class BackupRestoreOrder {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final TaskQueue queue;
+    private final RestorePlans plans;
+    private final BackupClaims claims;
+    private final Supplier<Optional<NodeAddress>> self;
+
+    /** The jobs of this node whose claims are revoked, or will be when the plan store answers. */
+    private final Set<TaskId> revoked = ConcurrentHashMap.newKeySet();
+
+    /** The backups of this node that wait for a restore. */
+    private final Set<TaskId> postponed = ConcurrentHashMap.newKeySet();
+
+    /** The backups that an earlier version has begun without a claim. They continue after the upgrade. */
+    private final Set<TaskId> inherited = ConcurrentHashMap.newKeySet();
+
+    /** The restores that any thread has first seen after the claim of a job. A slower thread may see some that were requested later. */
+    private final Map<TaskId, Set<RestoreId>> firstSeen = new ConcurrentHashMap<>();
+
+    /** @param self returns the address by which others know this node, if there are others */
+    public BackupRestoreOrder(TaskQueue queue, PlanStore store, Supplier<Optional<NodeAddress>> self) {
+        this.queue = queue;
+        this.plans = new RestorePlans(store);
+        this.claims = new BackupClaims(store);
+        this.self = self;
+        unfinishedBackups()
+                .filter(job -> job.fencingToken() > 0
+                        && BackupRequest.decode(job.payload()).requester() == Requester.UNKNOWN)
+                .forEach(job -> inherited.add(job.id()));
+    }
+
+    /** Returns the backup jobs of this node that have not ended. */
+    public Stream<Task> unfinishedBackups() {
+        return queue.tasks(BackupTask.TYPE).filter(job -> !job.state().isFinal());
+    }
+
+    /**
+     * Says that the tables were replaced or lost while the node was stopped, after some of its backups were requested. These do not commit.
+     * Called before the node takes requests and runs jobs.
+     *
+     * @return whether that is stored. Otherwise it holds in this process, which stores it before a backup reads a table
+     */
+    public boolean tablesReplacedFor(Predicate<TaskId> isEarlier) {
+        unfinishedBackups().map(Task::id).filter(isEarlier).forEach(revoked::add);
+        return revoked.isEmpty() || tryUpdate();
+    }
+
+    /** Calls {@link #update}, and tells whether it has succeeded. */
+    private boolean tryUpdate() {
+        try {
+            update();
+            return true;
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("The plan store cannot record which backups are unfinished. The node tries again by itself.", e);
+            return false;
+        }
+    }
+
+    /** Makes the claims of this node agree with its jobs. */
+    public void update() throws IOException {
+        List<BackupClaim> found = claims.list();
+        Set<TaskId> claimed = found.stream().map(BackupClaim::job).collect(Collectors.toSet());
+        List<Task> unclaimed =
+                unfinishedBackups().filter(job -> !claimed.contains(job.id())).toList();
+        for (Task job : unclaimed) {
+            claim(job);
+        }
+        List<BackupClaim> own = (unclaimed.isEmpty() ? found : claims.list())
+                .stream().filter(this::isOwn).toList();
+        // After the claims, or a backup that has just begun could be compared with the restore before it.
+        List<RestorePlan> restores = own.isEmpty() ? List.of() : restores();
+        for (BackupClaim claim : own) {
+            update(claim, restores);
+        }
+    }
+
+    private void update(BackupClaim claim, List<RestorePlan> restores) throws IOException {
+        inherited.remove(claim.job());
+        noteSeen(claim.job(), restores);
+        Optional<Task> job = queue.find(claim.job());
+        if (job.isEmpty() || job.get().state().isFinal()) {
+            if (job.isPresent() && !isRevoked(claim.job()) && !job.get().cancelRequested()) {
+                Predicate<TableName> failed = BackupResult.read(job.get().result())
+                        .map(BackupResult::failedTables)
+                        .orElse(table -> job.get().state() == TaskState.FAILED);
+                spareUnsavedTables(claim, failed, restores());
+            }
+            remove(claim.job());
+        } else if (claim.state() == State.REVOKED
+                || isRevoked(claim.job())
+                || (job.get().cancelRequested() && restores.stream().anyMatch(claim::holdsBack))) {
+            revoked.add(claim.job());
+            claims.revoke(claim.job());
+        } else if (claim.isOvertaken(restores)) {
+            revokeOvertaken(claim);
+            revoked.add(claim.job());
+        } else if (postponed.contains(claim.job()) && restores.stream().noneMatch(claim::yieldsTo)) {
+            queue.resume(claim.job());
+        }
+    }
+
+    /** Tells whether this node has the job of a claim, or has lost it. */
+    public boolean isOwn(BackupClaim claim) {
+        return claim.member().equals(self.get())
+                || self.get().isEmpty()
+                || queue.find(claim.job()).isPresent();
+    }
+
+    private void claim(Task job) throws IOException {
+        BackupRequest request = BackupRequest.decode(job.payload());
+        BackupClaim claim = new BackupClaim(
+                job.id(),
+                PlanStore.ABSENT,
+                self.get(),
+                Set.copyOf(request.tables()),
+                request.requester() != Requester.SCHEDULE,
+                Set.of(),
+                Set.of(),
+                State.QUEUED);
+        if (inherited.contains(job.id())) {
+            claims.create(claim.with(State.BEGUN));
+        } else if (claims.create(claim.behind(BackupClaim.ids(restores())))) {
+            // A restore that has come meanwhile may have missed the claim.
+            Set<RestoreId> earlier = noteSeen(job.id(), restores());
+            claims.update(job.id(), stored -> stored.behind(earlier));
+        }
+    }
+
+    private Set<RestoreId> noteSeen(TaskId job, List<RestorePlan> restores) {
+        return firstSeen.computeIfAbsent(job, any -> BackupClaim.ids(restores));
+    }
+
+    /** Revokes the claim of a backup that a restore has spoiled. Other restores may wait for that backup, which will save nothing. */
+    void revokeOvertaken(BackupClaim claim) throws IOException {
+        spareUnsavedTables(
+                claim,
+                any -> true,
+                restores().stream().filter(plan -> !claim.isOvertakenBy(plan)).toList());
+        claims.revoke(claim.job());
+    }
+
+    /** Fails the tables of waiting restores that a backup should have saved. Comes before the end of the claim, which releases them. */
+    private void spareUnsavedTables(BackupClaim claim, Predicate<TableName> isUnsaved, List<RestorePlan> restores)
+            throws IOException {
+        String reason = "The table was left alone, since " + claim.describe() + " has failed to back it up."
+                + " To replace it without that backup, repeat the request.";
+        for (RestorePlan plan : restores) {
+            if (plan.replaces() && claim.holdsBack(plan)) {
+                Set<TableName> spared = claim.shared(plan)
+                        .map(PlannedTable::target)
+                        .filter(isUnsaved)
+                        .collect(Collectors.toSet());
+                plans.update(plan.restore(), current -> current.aborted(spared::contains, reason));
+            }
+        }
+    }
+
+    private void remove(TaskId job) throws IOException {
+        claims.remove(job);
+        firstSeen.remove(job);
+        revoked.remove(job);
+        postponed.remove(job);
+    }
+
+    /** Returns the restores that may change a table without first reading the claims again. On a single node, only a job does that. */
+    List<RestorePlan> restores() throws IOException {
+        return plans.list().plans().stream()
+                .filter(plan -> !plan.isDraft() && !(plan.isLocal() && hasEnded(plan)))
+                .toList();
+    }
+
+    private boolean hasEnded(RestorePlan plan) {
+        List<Task> jobs = RestoreTask.jobs(queue, plan.restore());
+        return !jobs.isEmpty() && jobs.stream().allMatch(job -> job.state().isFinal());
+    }
+
+    /**
+     * Revokes the claims that a restore overtakes. Called after its plan is stored, and before this node works on it.
+     *
+     * @return the backup that the restore must wait for; empty if it may go on
+     */
+    public Optional<BackupClaim> admit(RestorePlan plan) throws IOException {
+        for (BackupClaim claim : claims.list()) {
+            // The caller's plan may be older than the claim.
+            if (claim.state() != State.REVOKED
+                    && claim.isOvertakenBy(plan)
+                    && plans.read(plan.restore()).filter(claim::isOvertakenBy).isPresent()) {
+                revokeOvertaken(claim);
+            }
+        }
+        return awaitedBy(plan);
+    }
+
+    /** Returns the oldest backup that a restore waits for, or would wait for. Changes nothing. */
+    public Optional<BackupClaim> awaitedBy(RestorePlan plan) throws IOException {
+        return claims.list().stream().filter(claim -> claim.holdsBack(plan)).findFirst();
+    }
+
+    /**
+     * Tells whether a restore may get nowhere: a member reports an obstacle, or it waits for a store, perhaps behind a backup. The backup of
+     * another member always counts, since this node cannot see whether that one waits for its store.
+     */
+    boolean isStalled(RestorePlan plan) throws IOException {
+        Optional<BackupClaim> awaited = awaitedBy(plan);
+        Optional<Task> backup = awaited.flatMap(claim -> queue.find(claim.job()));
+        return !plan.obstacles().isEmpty()
+                || awaited.filter(claim -> !isOwn(claim)).isPresent()
+                || Stream.concat(backup.stream(), RestoreTask.jobs(queue, plan.restore()).stream())
+                        .anyMatch(BackupRestoreOrder::waitsForStore);
+    }
+
+    private static boolean waitsForStore(Task job) {
+        return job.state() == TaskState.PENDING
+                ? job.lastError().filter(StoreErrorFormat::describesWait).isPresent()
+                : TaskControl.isWaiting(job.progress().phase());
+    }
+
+    /** Tells whether this node knows that the claim of one of its jobs is revoked. Does not block. */
+    boolean isRevoked(TaskId job) {
+        return revoked.contains(job);
+    }
+
+    /** Records whether a backup waits for a restore, so that {@link #update} can end its pause. */
+    void setPostponed(TaskId job, boolean waits) {
+        if (waits) {
+            postponed.add(job);
+        } else {
+            postponed.remove(job);
+        }
+    }
+
+    /** Removes the claim of a backup whose last attempt ends. If the recorded end of the job matters, {@link #update} does that later. */
+    void release(TaskId job) {
+        try {
+            Optional<BackupClaim> claim = claims.read(job).filter(found -> found.state() != State.REVOKED);
+            if (claim.isPresent() && restores().stream().noneMatch(claim.get()::holdsBack)) {
+                remove(job);
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("The claim of job {} stays until the next backup or restore", job, e);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.outrigger.backup.internal.job;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import dev.outrigger.task.Task;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Copies damage that only the records of jobs know to the backups' location, where verifications now store their results. That happens when a
+ * location is opened, and so before a listing, a restore or a retention rule could take a damaged backup for a good one. Safe for use by many
+ * threads.
+ */
+public final class DamageRecordMigration {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final BackupContext context;
+
+    /** The damage that is not yet stored at its location. */
+    private final Map<Backup, Finding> findings = new ConcurrentHashMap<>();
+
+    private final Set<Backup> logged = ConcurrentHashMap.newKeySet();
+
+    public DamageRecordMigration(BackupContext context) {
+        this.context = context;
+    }
+
+    private record Backup(Location location, BackupId id) {}
+
+    private record Finding(VerificationResult result, Instant time) {}
+
+    /** Reads the results of verifications. Called before any location is opened. */
+    public void readHistory(TaskQueue queue) {
+        Stream.concat(queue.tasks(VerifyTask.TYPE), queue.tasks(VerifyTask.TYPE_OF_ALL))
+                .sorted(Comparator.comparing(Task::updatedAt))
+                .forEach(job -> {
+                    try {
+                        VerifyTask.readLegacyResult(job).ifPresent(results -> add(job, results));
+                    } catch (RuntimeException e) {
+                        LOG.warn("The result of {} cannot be read", job, e);
+                    }
+                });
+    }
+
+    private void add(Task job, List<VerificationResult> results) {
+        Location location = StoredBackupRequest.decode(job.payload()).location();
+        if (job.type().equals(VerifyTask.TYPE_OF_ALL)) {
+            findings.keySet().removeIf(backup -> backup.location().equals(location));
+        }
+        for (VerificationResult result : results) {
+            findings.put(new Backup(location, result.id()), new Finding(result, job.updatedAt()));
+        }
+        findings.values().removeIf(finding -> finding.result().isFine());
+    }
+
+    /** Stores what is known about the backups at a location that was just opened. */
+    public void store(BackupRepository repository) {
+        findings.forEach((backup, finding) -> {
+            if (backup.location().equals(repository.location())) {
+                store(backup, finding, repository);
+            }
+        });
+    }
+
+    /** A location that can only be read must still serve restores. So a failure is only logged, and the next use tries again. */
+    private void store(Backup backup, Finding finding, BackupRepository repository) {
+        try {
+            new BackupVerifier(context, repository, JobControl.NONE)
+                    .recordEarlierDamage(finding.result(), finding.time());
+            findings.remove(backup);
+        } catch (IOException | RuntimeException e) {
+            if (logged.add(backup)) {
+                LOG.warn(
+                        "Backup {} at {} was found damaged, but is not listed as damaged until that can be stored there",
+                        backup.id(),
+                        backup.location(),
+                        e);
+            }
+        }
+    }
+}

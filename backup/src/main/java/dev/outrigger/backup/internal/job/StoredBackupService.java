@@ -1,0 +1,291 @@
+package dev.outrigger.backup.internal.job;
+
+import dev.outrigger.backup.internal.format.manifest.BackupMarker;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.StoredBackupRequest.AfterBackup;
+import dev.outrigger.backup.internal.job.StoredBackupRequest.All;
+import dev.outrigger.backup.internal.job.StoredBackupRequest.One;
+import dev.outrigger.backup.internal.job.StoredBackupRequest.Selected;
+import dev.outrigger.backup.internal.job.StoredBackupRequest.Unfinished;
+import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.operation.catalog.BackupPage;
+import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
+import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
+import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
+import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
+import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
+import dev.outrigger.backup.internal.operation.deletion.MarkerCleanup;
+import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
+import dev.outrigger.backup.internal.operation.restore.TestRestoreSpaceCheck;
+import dev.outrigger.backup.internal.repository.BackupMarkers;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.StoreChecks;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Lists, verifies and deletes existing backups. Safe for use by many threads. */
+public final class StoredBackupService {
+
+    private static final Duration CLEANUP_DELAY = Duration.ofSeconds(30);
+
+    /** When this process has last looked at all backups of a location, in nanoseconds. */
+    final Map<Location, Long> lastCollections = new ConcurrentHashMap<>();
+
+    final SweepReadPolicy.History sweeps = new SweepReadPolicy.History();
+
+    private final JobServices services;
+    private final RestoreService restores;
+    private final TestRestoreSpaceCheck testRestoreSpace;
+    private final CatalogCache cache = new CatalogCache();
+
+    /** @param testedHere tells which shards this node tests */
+    public StoredBackupService(JobServices services, RestoreService restores, RestorePlanner.LocalShards testedHere) {
+        this.services = services;
+        this.restores = restores;
+        this.testRestoreSpace = new TestRestoreSpaceCheck(services.restore(), testedHere);
+    }
+
+    public BackupPage list(Location location, int limit, Optional<String> cursor)
+            throws IOException, RejectedRequestException {
+        try (BackupRepository repository = services.repositories().open(location)) {
+            return catalog(repository).list(limit, cursor);
+        }
+    }
+
+    /** Lists for a client, who must not hang with the store. */
+    public BackupPage listOnRequest(Location location, int limit, Optional<String> cursor)
+            throws IOException, RejectedRequestException {
+        return services.repositories()
+                .ask(location, repository -> catalog(repository).list(limit, cursor));
+    }
+
+    private BackupCatalog catalog(BackupRepository repository) throws IOException {
+        Optional<RetentionRule> rule = services.policies()
+                .recordedRetention(repository, services.backup().writer());
+        return new BackupCatalog(services.backup(), rule, repository, cache);
+    }
+
+    /**
+     * All about one backup.
+     *
+     * @param verification the valid result
+     * @param retention when a rule may delete the backup, for people; empty for backups of other writers
+     * @param restores that use the backup
+     */
+    public record Details(
+            Manifest manifest,
+            Optional<VerificationRecord> verification,
+            Optional<String> retention,
+            List<BackupMarker> restores) {}
+
+    public Details describe(BackupId id, Location location) throws IOException, RejectedRequestException {
+        return services.repositories().ask(location, repository -> {
+            Manifest manifest = repository.manifests().requireLatest(id);
+            boolean isOwn = manifest.origin()
+                    .filter(origin -> origin.writer().equals(services.backup().writer()))
+                    .isPresent();
+            Optional<String> retention = isOwn ? catalog(repository).retention(manifest.id()) : Optional.empty();
+            return new Details(
+                    manifest,
+                    repository.verifications().last(manifest.id()),
+                    retention,
+                    repository.markers().restores(manifest.id()));
+        });
+    }
+
+    /**
+     * Removes the marker of a restore whose node does not exist any more. After that, the backup can be deleted.
+     *
+     * @throws RejectedRequestException with {@code NOT_FOUND} if no such restore uses the backup, {@code CONFLICT} if a job of this node runs
+     *     it
+     */
+    public void forgetRestore(BackupId id, RestoreId restore, Location location)
+            throws IOException, RejectedRequestException {
+        services.repositories().ask(location, repository -> {
+            BackupMarkers markers = repository.markers();
+            BackupId stored = repository.manifests().latest(id);
+            Optional<BackupMarker> named = markers.restores(stored).stream()
+                    .filter(marker -> marker.name().key().equals(restore.value()))
+                    .findFirst();
+            if (named.isEmpty()) {
+                repository.manifests().requireNoTombstone(stored);
+            }
+            BackupMarker found = named.orElseThrow(() -> new RejectedRequestException(
+                    Reason.NOT_FOUND,
+                    "No restore with the id '" + restore + "' uses backup '" + id.clientId() + "'. "
+                            + Repositories.withLocation(
+                                    services.backup().request("GET", "/backups/" + id.clientId()), location)
+                            + " lists those that do."));
+            if (found.jobId()
+                    .filter(job -> writerState(job) == LockOwnerState.RUNNING)
+                    .isPresent()) {
+                throw new RejectedRequestException(
+                        Reason.CONFLICT,
+                        "Restore '" + restore + "' is still running, and needs the backup. Wait for its job "
+                                + found.jobId().orElseThrow() + ", or cancel that job.");
+            }
+            if (restores.isPlanned(restore)) { // Its job may have ended while a member still needs the backup.
+                throw new RejectedRequestException(
+                        Reason.CONFLICT,
+                        "Restore '" + restore
+                                + "' may still need the backup: a member has not finished it, or its plan cannot be read now."
+                                + " Start the members that are down, or remove them from the cluster, and try again.");
+            }
+            markers.remove(found.name());
+            return true;
+        });
+    }
+
+    /** Submits a job that reads every byte of a backup. */
+    public Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
+        Manifest backup = services.repositories()
+                .ask(location, repository -> repository.manifests().requireLatest(id));
+        return submit(VerifyTask.TYPE, new One(location, backup.id(), false));
+    }
+
+    /**
+     * Submits a job that tests the restore of a backup.
+     *
+     * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space, {@code UNUSABLE} if this node lacks the key
+     */
+    public Task testRestore(BackupId id, Location location) throws Exception {
+        BackupId stored = services.repositories()
+                .checks()
+                .run(location, StoreChecks.TIMEOUT, () -> requireProvable(id, location), () -> {});
+        return submit(TestRestoreTask.TYPE, new One(location, stored, false));
+    }
+
+    private BackupId requireProvable(BackupId id, Location location) throws Exception {
+        try (BackupRepository repository = services.repositories().open(location)) {
+            Manifest backup = repository.manifests().requireLatest(id);
+            repository.files().requireKey(backup.recipients());
+            testRestoreSpace.require(backup, repository);
+            return backup.id();
+        }
+    }
+
+    private Task submit(String type, StoredBackupRequest request) {
+        return services.queue().enqueue(TaskRequest.of(type, request.encode()));
+    }
+
+    /**
+     * Marks a backup as deleted, and submits a job that removes its files.
+     *
+     * @param last whether the backup is deleted even if it has the last good copy of a table
+     * @param dryRun whether the job only counts the files
+     */
+    public Task delete(BackupId id, Location location, boolean last, boolean dryRun)
+            throws IOException, RejectedRequestException {
+        return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
+            BackupId stored = repository.manifests().latest(id);
+            BackupRepository changed = dryRun ? repository.dryRun() : repository;
+            markerCleanup(changed, JobControl.NONE).removeEnded(stored);
+            new BackupDeletion(services.backup(), changed).begin(stored, last);
+            return new One(location, stored, dryRun);
+        }));
+    }
+
+    /**
+     * Submits a job that deletes backups of one writer, except those that are begun later.
+     *
+     * @param own whether that may be the writer of this node
+     * @throws RejectedRequestException with {@code CONFLICT} if it is, but may not be
+     */
+    public Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
+            throws IOException, RejectedRequestException {
+        return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
+            if (!own && selection.writer().equals(services.backup().writer())) {
+                throw new RejectedRequestException(
+                        Reason.CONFLICT,
+                        "Nothing is deleted, since '" + selection.writer()
+                                + "' is the writer name of this node's own backups. Check the parameter writer."
+                                + " Add own=true only if this node's backups are to be deleted for good.");
+            }
+            BackupSelection existing = selection.withEnd(repository.index().next(selection.writer()));
+            return new Selected(location, existing, dryRun);
+        }));
+    }
+
+    /** Submits a job that removes the files of an unfinished backup whose writer is dead, for instance a writer on another node. */
+    public Task deleteUnfinished(BackupId id, Location location, boolean dryRun)
+            throws IOException, RejectedRequestException {
+        return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
+            BackupId stored = repository.manifests().latest(id);
+            collection(repository, JobControl.NONE).requireUnfinished(stored);
+            return new Unfinished(location, stored, dryRun);
+        }));
+    }
+
+    /** Submits a cleanup of a location that is below an allowed root. */
+    public Task cleanUp(Location location, boolean dryRun) throws IOException, RejectedRequestException {
+        services.repositories().ask(location, repository -> true);
+        return submit(CleanupTask.TYPE, new All(location, dryRun));
+    }
+
+    LocationCleanup collection(BackupRepository repository, JobControl control) {
+        return new LocationCleanup(services.backup(), repository, this::writerState, control);
+    }
+
+    MarkerCleanup markerCleanup(BackupRepository repository, JobControl control) {
+        return new MarkerCleanup(services.backup(), repository, restores::hasEnded, control);
+    }
+
+    /** Submits a cleanup of a location, unless one is pending. */
+    public void submitCleanupOnce(Location location) {
+        submitOnce(new StoredBackupRequest.Routine(location).encode());
+    }
+
+    /** Submits a job that applies the retention rule of a location and looks at the backup's series, if there is either and none is pending. */
+    void submitAfterBackup(Location location, boolean isIncremental) {
+        if (isIncremental || services.policies().retention(location).isPresent()) {
+            submitOnce(new AfterBackup(location).encode());
+        }
+    }
+
+    private void submitOnce(String request) {
+        boolean isPending = services.queue()
+                .tasks(CleanupTask.TYPE)
+                .anyMatch(task ->
+                        task.state() == TaskState.PENDING && task.payload().equals(request));
+        if (!isPending) {
+            services.queue().enqueue(TaskRequest.of(CleanupTask.TYPE, request));
+        }
+    }
+
+    /** Submits a cleanup that starts after a delay, when the job that requests it has ended. */
+    void submitCleanupLater(Location location) {
+        services.queue()
+                .enqueue(TaskRequest.of(CleanupTask.TYPE, new StoredBackupRequest.Routine(location).encode())
+                        .due(services.backup().clock().instant().plus(CLEANUP_DELAY)));
+    }
+
+    /** Returns the state of a job of this node. */
+    public LockOwnerState writerState(String jobId) {
+        try {
+            return services.queue()
+                    .find(new TaskId(jobId))
+                    .map(task -> task.state().isFinal() ? LockOwnerState.ENDED : LockOwnerState.RUNNING)
+                    .orElse(LockOwnerState.UNKNOWN);
+        } catch (IllegalArgumentException e) {
+            return LockOwnerState.UNKNOWN;
+        }
+    }
+}

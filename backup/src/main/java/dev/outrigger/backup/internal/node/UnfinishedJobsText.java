@@ -1,0 +1,82 @@
+package dev.outrigger.backup.internal.node;
+
+import dev.outrigger.backup.internal.job.CleanupTask;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
+import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.queue.TaskQuery;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.repository.context.ReadableUnits;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says for {@code GET /?verbose} which jobs run, and what the others wait for. */
+public final class UnfinishedJobsText {
+
+    private static final int SHOWN = 3;
+
+    private UnfinishedJobsText() {}
+
+    /** Returns a line such as {@code restore is running: table orders, 13 of 16 shards, 40 s left}. Reads no file. */
+    public static String describe(TaskQueue queue) {
+        List<Task> jobs = Stream.of(TaskState.RUNNING, TaskState.PENDING)
+                .flatMap(state ->
+                        queue.list(new TaskQuery(Optional.of(state), Optional.empty(), Integer.MAX_VALUE)).stream())
+                .sorted(Comparator.comparingInt(UnfinishedJobsText::rank).thenComparing(Task::due))
+                .toList();
+        if (jobs.isEmpty()) {
+            return "none running";
+        }
+        return jobs.stream().limit(SHOWN).map(job -> describe(job, queue.now())).collect(Collectors.joining("; "))
+                + (jobs.size() > SHOWN ? "; and more" : "");
+    }
+
+    /** Jobs that run come first, then those that wait for a store, and last those that wait for their turn or their time. */
+    private static int rank(Task job) {
+        if (job.state() == TaskState.RUNNING) {
+            return 0;
+        }
+        return job.lastError().isPresent() ? 1 : 2;
+    }
+
+    private static String describe(Task job, Instant now) {
+        if (job.state() == TaskState.RUNNING) {
+            return name(job) + " is running" + describe(job.progress());
+        }
+        String time = job.due().isAfter(now) ? " until " + ReadableUnits.time(job.due()) : "";
+        return name(job) + " waits" + time
+                + job.lastError().map(error -> " (" + error + ")").orElse("");
+    }
+
+    private static String name(Task job) {
+        return switch (job.type()) {
+            case BackupScheduler.TYPE ->
+                "next " + ScheduledJob.of(job).map(next -> next.kind().noun()).orElse("scheduled job");
+            case CleanupTask.TYPE -> "cleanup";
+            case TestRestoreTask.TYPE -> "test restore";
+            case VerifyTask.TYPE, VerifyTask.TYPE_OF_ALL -> "verification";
+            default -> job.type();
+        };
+    }
+
+    private static String describe(TaskProgress progress) {
+        StringBuilder line = new StringBuilder(progress.phase().isEmpty() ? "" : ": " + progress.phase());
+        progress.totalShards()
+                .ifPresent(total -> line.append(", ")
+                        .append(progress.doneShards())
+                        .append(" of ")
+                        .append(total)
+                        .append(" shards"));
+        progress.remainingSeconds()
+                .ifPresent(seconds -> line.append(", ").append(seconds).append(" s left"));
+        return line.toString();
+    }
+}

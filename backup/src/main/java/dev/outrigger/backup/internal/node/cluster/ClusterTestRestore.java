@@ -1,0 +1,120 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
+import dev.outrigger.backup.internal.operation.create.MemberFailedException;
+import dev.outrigger.backup.internal.operation.restore.BackupTable;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Has each member of a cluster test the restore of the shards of a table that it leads. Used by one thread, once. */
+final class ClusterTestRestore implements ShardAssignments.Work {
+
+    private final MemberClient members;
+    private final RestorePlans restores;
+    private final RestoreId id;
+    private final BackupTable source;
+    private Recipients recipients = Recipients.NONE;
+    private Optional<SeriesId> series = Optional.empty();
+    private final Location location;
+    private final JobControl control;
+    private final String attempt = UUID.randomUUID().toString();
+
+    /** Whether the hosts of all members can open shards beside the live ones. */
+    private boolean opened = true;
+
+    private int maxRuns;
+    private long finishedBytes;
+    private long reportedBytes;
+
+    /** @param restores of the cluster, which test restores give way to */
+    ClusterTestRestore(
+            MemberClient members,
+            RestorePlans restores,
+            RestoreId id,
+            BackupTable source,
+            Location location,
+            JobControl control) {
+        this.members = members;
+        this.restores = restores;
+        this.id = id;
+        this.source = source;
+        this.location = location;
+        this.control = control;
+    }
+
+    /** Runs the test restore, with the result and the exceptions of {@link TestRestoreTask.Test restore#run}. */
+    boolean run(ManifestTable table) throws IOException, RejectedRequestException {
+        recipients = table.recipients();
+        series = table.series();
+        maxRuns = table.shards().stream()
+                .flatMap(shard -> shard.pieces().stream())
+                .mapToInt(pieces -> pieces.runs().size())
+                .max()
+                .orElse(0);
+        try {
+            new ShardAssignments(members, table.name(), table.shardIds()).run(this, control);
+            return opened;
+        } catch (MemberFailedException e) {
+            throw new RejectedRequestException(Reason.UNUSABLE, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            throw Interrupts.toIoException(e);
+        }
+    }
+
+    @Override
+    public ShardBackupRequest request(List<Integer> shards, boolean again) {
+        return new ShardBackupRequest(
+                UUID.randomUUID().toString(),
+                source.backup(),
+                location.toString(),
+                id.value(),
+                attempt,
+                members.now(),
+                source.name(),
+                shards,
+                "",
+                recipients,
+                series,
+                true);
+    }
+
+    @Override
+    public int maxRuns() {
+        return maxRuns;
+    }
+
+    @Override
+    public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
+        if (!result.notLed().isEmpty() && !restores.list().plans().isEmpty()) {
+            throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
+        }
+        for (ShardBackupResult.WrittenShard shard : result.shards()) {
+            finishedBytes += shard.entry().rawBytes();
+            control.shardDone();
+        }
+        opened &= result.opened();
+        return true;
+    }
+
+    @Override
+    public void progress(MemberClient.Running others) {
+        long done = finishedBytes + others.doneBytes();
+        if (done > reportedBytes) {
+            control.transferred(done - reportedBytes);
+            reportedBytes = done;
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.backup.internal.job.BackupService;
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.RestoreService;
+import dev.outrigger.backup.internal.job.RestoreTask;
+import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TestRestoreTask;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
+import dev.outrigger.backup.internal.node.Topology;
+import dev.outrigger.backup.internal.node.cluster.restore.BackupClaimExpiry;
+import dev.outrigger.backup.internal.node.cluster.restore.ClusterRestores;
+import dev.outrigger.backup.internal.node.cluster.restore.FollowRestoreTask;
+import dev.outrigger.backup.internal.node.cluster.restore.Reconciler;
+import dev.outrigger.backup.internal.node.cluster.restore.ReconcilerThread;
+import dev.outrigger.backup.internal.node.http.JobResponse;
+import dev.outrigger.backup.internal.operation.create.TableWriter;
+import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
+import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.concurrent.RepeatingThread;
+import dev.outrigger.http.Route;
+import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskOptions;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** A member of a cluster: creates and connects the parts of backup and restore that only a member needs. */
+public final class ClusterTopology implements Topology {
+
+    /** The number of restores that are followed at the same time, each by a waiting thread. More restores can run. */
+    private static final int MAX_FOLLOWED_RESTORES = 4;
+
+    /** The members exchange their latest backups once in so many poll intervals: every 5 s. */
+    private static final int POLLS_PER_SHARING = 10;
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    private final JobServices services;
+    private final ShardPlacement placement;
+    private final Duration pollInterval;
+    private final InstantSource clock;
+    private final boolean hasRecipients;
+    private final MemberTestRestore testRestore;
+    private final ClusterRestores restores;
+    private final ShardBackupHandler shardHandler;
+    private final HttpMemberClient members;
+    private final ReconcilerThread reconcilerThread;
+    private final RepeatingThread latestSharing;
+
+    private ClusterTopology(Membership cluster, JobServices services, LatestBackupOutcomes latest) {
+        this.services = services;
+        this.placement = cluster.placement();
+        this.pollInterval = cluster.pollInterval();
+        this.clock = cluster.clock();
+        this.hasRecipients = cluster.hasRecipients();
+        this.testRestore = new MemberTestRestore(services.restore(), placement);
+        this.shardHandler = new ShardBackupHandler(
+                services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
+        this.members = new HttpMemberClient(
+                cluster, services.queue(), shardHandler, services.backup().names());
+        this.restores = new ClusterRestores(
+                services,
+                placement,
+                members::answers,
+                testRestore::isRunning,
+                new BackupClaimExpiry(services, placement, cluster.peers().memberTimeout(), clock));
+        this.reconcilerThread = new ReconcilerThread(
+                pollInterval.multipliedBy(2),
+                (staging, others) ->
+                        new Reconciler(services.restore(), placement, restores, staging, others, cluster.clock()));
+        this.latestSharing = latest.sharing(services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING));
+    }
+
+    /** Creates the member of a cluster. */
+    public record Factory(Membership cluster) implements Topology.Factory {
+
+        /** One task at a time writes shards for coordinators, and one tests their restore. */
+        @Override
+        public int workers() {
+            return 2 + MAX_FOLLOWED_RESTORES;
+        }
+
+        @Override
+        public Optional<NodeAddress> address() {
+            return Optional.of(cluster.placement().self());
+        }
+
+        @Override
+        public Topology create(JobServices services, LatestBackupOutcomes latest) {
+            return new ClusterTopology(cluster, services, latest);
+        }
+    }
+
+    @Override
+    public TableWriter tableWriter() {
+        return ClusterTableBackup.writer(members);
+    }
+
+    /** Nobody: each member counts in its own metrics what it transfers. */
+    @Override
+    public TaskControl.Listener backupTransfers() {
+        return TaskControl.Listener.NONE;
+    }
+
+    @Override
+    public TestRestoreTask.TestRestore testRestore() {
+        return (id, source, table, repository, control) -> new ClusterTestRestore(
+                        members, services.plans(), id, source, repository.location(), control)
+                .run(table);
+    }
+
+    @Override
+    public RestorePlanner.LocalShards testedShards() {
+        return (table, shard) -> placement.leader(table, shard).equals(Optional.of(placement.self()));
+    }
+
+    @Override
+    public RestoreService.Coordinator restores() {
+        return restores;
+    }
+
+    @Override
+    public BackupScheduler newScheduler(BackupService backups) {
+        return new ClusterScheduler(services, backups, placement.self());
+    }
+
+    @Override
+    public NewClusterQuery otherMembers() {
+        return members::replacements;
+    }
+
+    @Override
+    public Optional<Location> writesTo(Task job) {
+        return job.type().equals(ShardTask.TYPE)
+                ? Optional.of(Location.parse(ShardBackupHandler.requestOf(job).location()))
+                : Topology.super.writesTo(job);
+    }
+
+    /** Restore tasks only follow a restore. Several run at a time, so that none delays another. */
+    @Override
+    public void open(TaskOptions options) {
+        ShardTask shardTask = new ShardTask(services, shardHandler, testRestore);
+        services.queue().addType(ShardTask.TYPE, options, shardTask);
+        services.queue().addType(ShardTask.TEST_RESTORE_TYPE, options, shardTask);
+        services.queue()
+                .addType(
+                        RestoreTask.TYPE,
+                        options.withCleanupOnCancel().concurrency(MAX_FOLLOWED_RESTORES),
+                        task -> new FollowRestoreTask(services, task, restores, placement, pollInterval, clock).run());
+        services.restoreGate().closeUntilKnown();
+    }
+
+    @Override
+    public List<Route> routes(JobResponse jobResponse, SidecarContext sidecar) {
+        members.adminPrefix(sidecar.adminPrefix());
+        return ShardRoutes.of(
+                () -> EncryptionQuery.answer(wantsEncryption(), services.queue()), shardHandler, jobResponse, sidecar);
+    }
+
+    /** Recipients that only the sidecar was given also keep the other members from writing in clear. */
+    private boolean wantsEncryption() {
+        return hasRecipients
+                || services.policies().safeguards().active().clearRefusal().isPresent();
+    }
+
+    @Override
+    public void start() {
+        reconcilerThread.start();
+        latestSharing.start();
+    }
+
+    @Override
+    public void close() {
+        reconcilerThread.close();
+        latestSharing.stop(CLOSE_TIMEOUT);
+        shardHandler.lastLock().bases().close();
+    }
+}

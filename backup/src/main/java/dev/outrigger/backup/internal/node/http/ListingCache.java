@@ -1,0 +1,84 @@
+package dev.outrigger.backup.internal.node.http;
+
+import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.node.http.BackupOverview.Listing;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.catalog.BackupPage;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.store.Location;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The last listing of each location, for clients that ask every few seconds. It serves them for a minute, or until this node changes the
+ * location. A failure is kept too, since a bucket bills refused requests. Safe for use by many threads.
+ */
+final class ListingCache {
+
+    static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+    private final Repositories repositories;
+    private final LongSupplier nanoTime;
+    private final Map<Location, Kept> kept = new ConcurrentHashMap<>();
+
+    /** The largest that such a client has asked for, so that one listing serves them all. */
+    private final AtomicInteger sharedLimit = new AtomicInteger();
+
+    /** @param ownWrites counted before the listing has begun */
+    private record Kept(Listing listing, int limit, long ownWrites, long endedAt) {}
+
+    ListingCache(Repositories repositories, LongSupplier nanoTime) {
+        this.repositories = repositories;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Returns how many backups to list for a client that accepts a recent listing. */
+    int sharedLimit(int wanted) {
+        return sharedLimit.accumulateAndGet(wanted, Math::max);
+    }
+
+    /** Returns a listing that is still valid, and has at least so many backups if they exist. */
+    Optional<Listing> find(Location location, int limit) {
+        return Optional.ofNullable(kept.get(location))
+                .filter(last -> last.ownWrites() == repositories.ownWrites(location))
+                .filter(last -> nanoTime.getAsLong() - last.endedAt() < MAX_AGE.toNanos())
+                .filter(last -> last.limit() >= limit
+                        || last.listing().page().filter(BackupPage::truncated).isEmpty())
+                .map(last -> withPresentKeys(last.listing()));
+    }
+
+    /** Lists a location now, and keeps the result. */
+    Listing renew(Location location, int limit, Supplier<Listing> fresh) {
+        long ownWrites = repositories.ownWrites(location);
+        Listing listing = fresh.get();
+        if (limit >= sharedLimit.get()) {
+            kept.put(location, new Kept(listing, limit, ownWrites, nanoTime.getAsLong()));
+        }
+        return listing;
+    }
+
+    /** An operator who adds a private key expects the page to offer the restore. */
+    private Listing withPresentKeys(Listing listing) {
+        return new Listing(listing.location(), listing.error(), listing.page().map(this::withPresentKeys));
+    }
+
+    private BackupPage withPresentKeys(BackupPage page) {
+        if (page.backups().stream().noneMatch(entry -> entry.recipients().encrypt())) {
+            return page;
+        }
+        Identities keys = repositories.identities();
+        Set<BackupId> keyMissing = page.backups().stream()
+                .filter(entry -> !keys.canRead(entry.recipients()))
+                .map(BackupEntry::id)
+                .collect(Collectors.toSet());
+        return new BackupPage(page.backups(), page.restores(), keyMissing, page.complete(), page.next());
+    }
+}

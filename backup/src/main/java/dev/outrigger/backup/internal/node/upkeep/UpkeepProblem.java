@@ -1,0 +1,9 @@
+package dev.outrigger.backup.internal.node.upkeep;
+
+/**
+ * A part of the upkeep that has stopped. Clients may read both texts.
+ *
+ * @param cause what has stopped, where and why
+ * @param remedy what an operator must do
+ */
+record UpkeepProblem(String cause, String remedy) {}

@@ -1,0 +1,92 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.Damage;
+import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
+import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.series.PieceSweep;
+import dev.outrigger.backup.internal.repository.series.SeriesChoice;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The steps that an attempt has in addition if its backup is incremental. They do nothing for a whole one. Used by one thread. */
+final class IncrementalBackupSteps {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final AttemptContext attempt;
+    private final BackupRepository repository;
+    private final List<WriterIndexEntry> index;
+    private final Predicate<LockRecord> isOfUnknownJob;
+
+    /** @param index of the writer, from before the lock */
+    IncrementalBackupSteps(AttemptContext attempt, List<WriterIndexEntry> index, Predicate<LockRecord> isOfUnknownJob) {
+        this.index = index;
+        this.isOfUnknownJob = isOfUnknownJob;
+        this.attempt = attempt;
+        this.repository = attempt.repository();
+    }
+
+    /** Chooses the series, and writes the member file. Nobody may read a base before this has returned. */
+    void join() throws IOException {
+        Optional<SeriesId> series = choose();
+        attempt.snapshots().useSeries(series);
+        attempt.lock().useSeries(series);
+        if (series.isPresent()) {
+            repository
+                    .pieces()
+                    .add(new SeriesMarkName.Member(
+                            series.get(), attempt.request().id()));
+        }
+    }
+
+    private Optional<SeriesId> choose() throws IOException {
+        BackupRequest request = attempt.request();
+        int length = request.rule()
+                .map(rule -> attempt.context().pieces().seriesLength().applyAsInt(request.location(), rule))
+                .orElse(0);
+        if (length == 0) {
+            return Optional.empty();
+        }
+        attempt.lock().refresh();
+        SeriesChoice choice = new SeriesChoice(
+                attempt.context(), repository, request.id(), attempt::warn, isOfUnknownJob, attempt.control());
+        SeriesId chosen = choice.choose(
+                request.rule().orElseThrow(),
+                length,
+                attempt.snapshots().series().or(attempt.lock()::series),
+                index);
+        Optional<SeriesId> suspect = choice.withLostFile();
+        if (suspect.isPresent()) {
+            new ResultWriter(attempt.context(), repository, attempt.control())
+                    .recordInSeries(suspect.get(), Damage.of(Damage.Kind.MISSING, "a membership file is missing"));
+        }
+        return Optional.of(chosen);
+    }
+
+    /** Sweeps the series of a backup that was not committed. Nobody shares its runs, so no list is read. A failure costs only space, until the next cleanup. */
+    static void sweep(BackupContext context, BackupRepository repository, Set<SeriesId> series)
+            throws InterruptedIOException {
+        try {
+            new PieceSweep(context, repository, JobControl.NONE, SweepReadPolicy.NEVER).run(series, Set.of());
+        } catch (IOException e) {
+            Interrupts.throwIfInterrupted(e);
+            LOG.warn(
+                    "Some files of an unfinished incremental backup may remain (series {}). A later cleanup removes them.",
+                    series,
+                    e);
+        }
+    }
+}

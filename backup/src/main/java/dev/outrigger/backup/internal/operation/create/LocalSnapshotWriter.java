@@ -1,0 +1,106 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableMetadata;
+import dev.outrigger.backup.internal.operation.create.BackupSnapshots.OpenTable;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Writes one open snapshot of this node: its metadata, and the shards that an earlier attempt in this process has not written from it. The
+ * thread of the job creates it, and any one thread writes it.
+ */
+final class LocalSnapshotWriter implements ShardBackup.Listener {
+
+    private final AttemptContext attempt;
+    private final ShardWorkers workers;
+    private final OpenTable open;
+    private final List<ListedShard> missing;
+    private final TableBackup backup;
+    private final ShardBackup shards;
+    private final Subtask<BackupFile> metadata;
+
+    /** Whether the lock was written before the shards were known, so that only the metadata lists them. */
+    private volatile boolean isMetadataFirst;
+
+    LocalSnapshotWriter(AttemptContext attempt, ShardWorkers workers, OpenTable open) throws IOException {
+        ListedTable files = open.files();
+        BackupRequest request = attempt.request();
+        byte[] document = new TableMetadata(
+                        files.name(),
+                        files.description(),
+                        files.shards().stream().map(ListedShard::description).toList())
+                .encode();
+        this.attempt = attempt;
+        this.workers = workers;
+        this.open = open;
+        this.missing = open.missing();
+        this.backup = new TableBackup(files.name(), attempt);
+        this.metadata = new Subtask<>(() -> backup.writeMetadata(document));
+        this.shards =
+                new ShardBackup(workers, files.name(), request.id(), request.requestedAt(), attempt.bases(), this);
+    }
+
+    ShardBackup shards() {
+        return shards;
+    }
+
+    /** Returns or throws only when no request of the table is open, so that the caller can remove its files. */
+    ManifestTable write() throws Exception {
+        LockedTable entry =
+                backup.lockNamesOrMetadata(missing.stream().map(ListedShard::id).toList());
+        isMetadataFirst = entry.shards().isEmpty();
+        if (workers.overlaps()) {
+            metadata.start(workers.pieces.requests());
+        } else {
+            beforeCreate();
+        }
+        try {
+            shards.writeAll(missing, entry.names(attempt.request().id()), workers.overlaps());
+        } finally {
+            if (workers.overlaps()) {
+                metadata.await();
+            }
+        }
+        return new ManifestTable(
+                open.files().name(),
+                Optional.empty(),
+                Optional.of(writeMetadata()),
+                List.copyOf(new TreeMap<>(open.written()).values()),
+                Optional.of(open.takenAt()));
+    }
+
+    private BackupFile writeMetadata() throws Exception {
+        metadata.run();
+        return metadata.join();
+    }
+
+    @Override
+    public void count(BackupStatistic statistic, long amount) {
+        attempt.snapshots().count(statistic, amount);
+    }
+
+    @Override
+    public void beforeCreate() throws Exception {
+        if (isMetadataFirst) {
+            writeMetadata();
+        }
+    }
+
+    @Override
+    public void stored(StoredObject stored) {
+        attempt.writtenObjects().add(stored);
+    }
+
+    @Override
+    public void written(ShardDescription shard, ManifestShard entry, StoredObject stored) {
+        open.written().put(shard.id(), entry);
+    }
+}

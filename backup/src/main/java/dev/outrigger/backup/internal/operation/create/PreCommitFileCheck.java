@@ -1,0 +1,158 @@
+package dev.outrigger.backup.internal.operation.create;
+
+import dev.outrigger.backup.internal.format.Damage;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ParallelResult;
+import dev.outrigger.backup.internal.repository.pieces.PieceListing;
+import dev.outrigger.backup.internal.repository.pieces.PreCommitPieceCheck;
+import dev.outrigger.backup.internal.repository.series.Series;
+import dev.outrigger.backup.store.ArchivedObjectsException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore.Protection;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks all files of a backup before its commit, with one request for each file and one listing of the pieces. Used by one thread. */
+final class PreCommitFileCheck {
+
+    private final AttemptContext attempt;
+    private final BackupRepository repository;
+
+    /** Until when the store protects each file that was looked up. */
+    private final List<Optional<Instant>> dates = new ArrayList<>();
+
+    PreCommitFileCheck(AttemptContext attempt) {
+        this.attempt = attempt;
+        this.repository = attempt.repository();
+    }
+
+    /**
+     * Checks the files, unless all tables have failed.
+     *
+     * @return false if the series is damaged, so that the tables must be written again in a new one
+     * @throws BackupConflictException if a file that only this backup uses is missing or was replaced
+     */
+    boolean passes(List<ManifestTable> tables) throws IOException, BackupConflictException {
+        dates.clear();
+        Optional<SeriesId> series = attempt.series();
+        if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
+            return series.isEmpty() || !repository.hasEnded(series.get());
+        }
+        if (series.isPresent()) {
+            return passes(
+                    series.get(),
+                    tables.stream().flatMap(table -> table.shards().stream()).toList());
+        }
+        List<StoredObject> files = attempt.writtenObjects().all();
+        requireUnchanged(files, lookUp(files));
+        return true;
+    }
+
+    private boolean passes(SeriesId series, List<ManifestShard> shards) throws IOException, BackupConflictException {
+        Set<ObjectName> names =
+                shards.stream().map(shard -> shard.file().name()).collect(Collectors.toSet());
+        List<StoredObject> lists = new ArrayList<>();
+        List<StoredObject> others = new ArrayList<>();
+        attempt.writtenObjects().all().forEach(file -> (names.contains(file.name()) ? lists : others).add(file));
+        boolean areListsRead = true;
+        try (PieceListing listing = new PieceListing(attempt.context().pieces().spoolDirectory())) {
+            ParallelResult<Boolean> hasEnded = new ParallelResult<>(() -> repository.hasEnded(series));
+            ParallelResult<List<Optional<Protection>>> found = new ParallelResult<>(() -> lookUp(others));
+            repository
+                    .requests()
+                    .all(hasEnded, found, () -> repository.pieces().listAll(series, listing, attempt.control()));
+            if (hasEnded.get()) {
+                return false;
+            }
+            requireUnchanged(others, found.get());
+            if (!haveTheirPieces(series, shards, listing)) {
+                return false;
+            }
+        } catch (ArchivedObjectsException e) {
+            areListsRead = false;
+            attempt.warn("The storage class of the backups cannot be read at once, so each incremental backup"
+                    + " stores all data again. Set s3-storage-class to a class that needs no restore before"
+                    + " reading, such as STANDARD_IA.");
+        }
+        // A list that has the right hash needs no second request, except to learn how long it is locked.
+        if (!areListsRead || areAllLocked()) {
+            requireUnchanged(lists, lookUp(lists));
+        }
+        return true;
+    }
+
+    private boolean haveTheirPieces(SeriesId series, List<ManifestShard> shards, PieceListing listing)
+            throws IOException, BackupConflictException {
+        PreCommitPieceCheck check = new PreCommitPieceCheck(repository.pieces(), listing, attempt.control());
+        List<Optional<Damage>> found =
+                repository.requests().map(shards, (ManifestShard shard) -> check.findDamage(shard));
+        for (int i = 0; i < shards.size(); i++) {
+            if (found.get(i).isPresent()) {
+                Damage damage = found.get(i).get();
+                new ResultWriter(attempt.context(), repository, attempt.control()).recordInSeries(series, damage);
+                if (damage.piece()
+                        .filter(piece ->
+                                !piece.writer().equals(attempt.request().id()))
+                        .isPresent()) {
+                    repository.endSeries(series); // Also if the backups that had the piece are deleted by now.
+                }
+                if (repository.hasEnded(series)) {
+                    return false;
+                }
+                throw loss(damage.path(shards.get(i).file().name()), "was removed from or changed at");
+            }
+        }
+        return true;
+    }
+
+    private List<Optional<Protection>> lookUp(List<StoredObject> files) throws IOException {
+        return repository.protection(files.stream().map(StoredObject::name).toList());
+    }
+
+    private void requireUnchanged(List<StoredObject> files, List<Optional<Protection>> found)
+            throws BackupConflictException {
+        for (int i = 0; i < files.size(); i++) {
+            Optional<StoredObject> now = found.get(i).map(Protection::object);
+            if (!now.equals(Optional.of(files.get(i)))) {
+                throw loss(files.get(i).name().value(), now.isEmpty() ? "was removed from" : "was changed at");
+            }
+            dates.add(found.get(i).flatMap(Protection::lockedUntil));
+        }
+    }
+
+    private static BackupConflictException loss(String file, String fate) {
+        return new BackupConflictException(
+                "The file " + file + " " + fate + " the location before the backup was complete."
+                        + " Check that no lifecycle rule or other program deletes or writes files there, and request a new backup.");
+    }
+
+    private boolean areAllLocked() {
+        return dates.stream().allMatch(Optional::isPresent);
+    }
+
+    /**
+     * Returns until when the store protects all files and pieces that have passed; empty if it does not protect one. The oldest file need not
+     * be the first to lose its protection, because the period of a bucket can change at any time.
+     */
+    Optional<Instant> lockedUntil() throws IOException {
+        Optional<SeriesId> series = attempt.series();
+        if (series.isPresent() && areAllLocked()) {
+            dates.add(new Series(repository, series.get()).lockedUntil());
+        }
+        return areAllLocked()
+                ? dates.stream().flatMap(Optional::stream).min(Comparator.naturalOrder())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.replacement.RecordedRestore.Status;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.retention.DroppedTables;
+import dev.outrigger.backup.internal.repository.retention.Holds;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the backups of the restores that the node has recorded, and turns a complete restore into an adoption. Safe for use by many threads. */
+final class RecordedRestoreResolver {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final LineageTracker data;
+    private final WriterName writer;
+    private final Set<Location> locations;
+    private final Predicate<Location> onlyRead;
+
+    /** Where this process has looked in vain for a backup that the tool has restored. */
+    private final Map<BackupId, Set<Location>> absent = new ConcurrentHashMap<>();
+
+    /** The locations whose notice cause is known. */
+    private final Set<Location> reviewed = ConcurrentHashMap.newKeySet();
+
+    RecordedRestoreResolver(
+            LineageTracker data, WriterName writer, Set<Location> locations, Predicate<Location> onlyRead) {
+        this.data = data;
+        this.writer = writer;
+        this.locations = locations;
+        this.onlyRead = onlyRead;
+    }
+
+    /**
+     * Judges the restores from a location, and returns the backups whose restore has been complete and adopts others.
+     *
+     * @param known backups at that location whose manifests the caller has read
+     */
+    List<BackupEntry> judge(BackupRepository repository, List<BackupEntry> known) throws IOException {
+        reviewed.add(repository.location());
+        Map<RecordedRestore, BackupEntry> restored = find(repository, known);
+        if (restored.isEmpty()) {
+            return List.of();
+        }
+        // Without a notice, a hold is one that an earlier release has left.
+        NavigableSet<Long> holds = data.record().noticeCauses.isEmpty()
+                ? Holds.read(repository, writer).readOpen()
+                : new TreeSet<>();
+        Predicate<BackupEntry> isLost = backup -> data.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
+        RestoreVerdict verdict = RestoreVerdict.of(repository, writer, restored, isLost, data.record());
+        Predicate<RecordedRestore> isReal = each ->
+                restored.containsKey(each) ? verdict.real().contains(restored.get(each)) : each.status() == Status.REAL;
+
+        boolean adopts = verdict.isComplete() && adopt(repository.location(), verdict.real(), isReal);
+        if (adopts || verdict.isReplaced()) {
+            data.newData().end();
+        }
+        Predicate<BackupEntry> mayCountLater = backup -> backup.writer().equals(Optional.of(writer))
+                ? isLost.test(backup)
+                : data.newData().state().isPresent();
+        data.change(next -> {
+            next.recoveries.removeIf(each -> (adopts && isReal.test(each))
+                    || (restored.containsKey(each) && !mayCountLater.test(restored.get(each))));
+            next.recoveries.replaceAll(each -> restored.containsKey(each)
+                    ? each.with(Optional.of(repository.location()), isReal.test(each) ? Status.REAL : Status.OTHER)
+                    : each);
+        });
+        return adopts ? verdict.real() : List.of();
+    }
+
+    /** Makes an adoption due at all locations, unless another one shows that a table is still missing, or may yet show it. */
+    private boolean adopt(Location source, List<BackupEntry> real, Predicate<RecordedRestore> isReal) {
+        LineageState record = data.record();
+        Set<TableName> back = record.restoredTables(isReal);
+        Instant wholeAt = latest(real.stream().filter(BackupEntry::hasAllTables).map(BackupEntry::time));
+        if (back.isEmpty()
+                || !(reviewed.containsAll(locations) || real.stream().anyMatch(RestoreVerdict::mayHaveAllTables))
+                || !record.noticeCauses.values().stream()
+                        .allMatch(seen ->
+                                seen.location().equals(source) || seen.needed().areBack(back, wholeAt))) {
+            return false;
+        }
+        Instant until = latest(Stream.concat(
+                real.stream().map(BackupEntry::time),
+                record.recoveries.stream().filter(isReal).map(RecordedRestore::time)));
+        data.change(next -> locations.forEach(
+                location -> next.adoptions.put(location, new PendingAdoption(location, until, back, wholeAt))));
+        return true;
+    }
+
+    private static Instant latest(Stream<Instant> times) {
+        return times.max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+    }
+
+    private Map<RecordedRestore, BackupEntry> find(BackupRepository repository, List<BackupEntry> known)
+            throws IOException {
+        Map<RecordedRestore, BackupEntry> found = new LinkedHashMap<>();
+        for (RecordedRestore recovery : data.record().recoveries) {
+            if (recovery.location().map(repository.location()::equals).orElse(true)) {
+                try {
+                    find(repository, recovery, known).ifPresent(backup -> found.put(recovery, backup));
+                } catch (BadManifestException e) {
+                    // The next process may have the right key, and the check of the upkeep tells operators.
+                    LOG.debug("The manifest of the restored backup {} cannot be read", recovery.backup(), e);
+                }
+            }
+        }
+        return found;
+    }
+
+    private Optional<BackupEntry> find(BackupRepository repository, RecordedRestore recovery, List<BackupEntry> known)
+            throws IOException, BadManifestException {
+        Optional<BackupEntry> backup = read(repository, recovery.backup(), known)
+                .filter(found -> recovery.backupTime().map(found.time()::equals).orElse(true));
+        if (backup.isPresent() && recovery.location().isEmpty()) {
+            withdrawDrops(repository, recovery);
+        } else if (backup.isEmpty() && recovery.isPresumed()) {
+            Set<Location> searched = absent.computeIfAbsent(recovery.backup(), first -> ConcurrentHashMap.newKeySet());
+            searched.add(repository.location());
+            if (searched.containsAll(locations)) {
+                // The tool has used a location that the node does not know, or that is not mounted yet.
+                if (data.record().isPresumedRestored()) {
+                    data.newData().end();
+                }
+                data.change(next -> next.recoveries.replaceAll(
+                        each -> each.equals(recovery) ? each.with(Optional.empty(), Status.OTHER) : each));
+            }
+        }
+        return backup;
+    }
+
+    /** A foreign backup is read again, since its restore must adopt nothing if it was deleted meanwhile. */
+    private Optional<BackupEntry> read(BackupRepository repository, BackupId id, List<BackupEntry> known)
+            throws IOException, BadManifestException {
+        Optional<BackupEntry> own = known.stream()
+                .filter(backup -> backup.id().equals(id) && !data.isForeign(backup))
+                .findFirst();
+        return own.isPresent()
+                ? own
+                : IndexedBackups.asBackup(repository, repository.manifests().readOrMalformed(id));
+    }
+
+    /** The tool writes nothing to a location, so the node makes up for that. */
+    private void withdrawDrops(BackupRepository repository, RecordedRestore recovery) throws IOException {
+        if (!onlyRead.test(repository.location())) {
+            DroppedTables.remove(repository, writer, recovery.tables());
+        }
+    }
+}

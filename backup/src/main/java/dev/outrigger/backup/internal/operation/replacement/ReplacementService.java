@@ -1,0 +1,275 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.context.BackupContext;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What jobs and routes tell about the data of the node: that it is backed up, was restored, or needs no restore. Has the locations
+ * {@linkplain ForeignBackupScan reviewed} at these moments. Safe for use by many threads.
+ */
+public final class ReplacementService {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final LineageTracker data;
+    private final SharedLineage cluster;
+    private final BackupContext context;
+    private final Repositories repositories;
+    private final RecordedRestoreResolver recoveries;
+    private final Map<Location, ForeignBackupScan> reviews = new LinkedHashMap<>();
+
+    private volatile Runnable listener = () -> {};
+
+    /** The id in this process's stamps. Guarded by this. */
+    private String process;
+
+    /**
+     * @param locations the roots, and those of the policies
+     * @param onlyRead tells where the node writes no backups
+     */
+    public ReplacementService(
+            LineageTracker data,
+            SharedLineage cluster,
+            BackupContext context,
+            Repositories repositories,
+            Set<Location> locations,
+            Predicate<Location> onlyRead) {
+        this.data = data;
+        this.cluster = cluster;
+        this.context = context;
+        this.repositories = repositories;
+        this.recoveries = new RecordedRestoreResolver(data, context.writer(), locations, onlyRead);
+        this.process = context.newToken();
+        for (Location location : locations) {
+            reviews.put(
+                    location,
+                    new ForeignBackupScan(location, onlyRead.test(location), context, data, cluster, recoveries));
+        }
+    }
+
+    /** Returns empty unless the node has new data. Does not block. */
+    public Optional<ReplacementState> state() {
+        return data.newData().state();
+    }
+
+    LineageTracker data() {
+        return data;
+    }
+
+    SharedLineage cluster() {
+        return cluster;
+    }
+
+    Set<Location> locations() {
+        return reviews.keySet();
+    }
+
+    /** Returns the backups of the own writer that the notice names. Does not block. */
+    List<SuggestedBackup> toRestore() {
+        return data.record().notices().stream()
+                .flatMap(noticeCause -> requireNonNull(reviews.get(noticeCause.location())).toRestore().stream())
+                .toList();
+    }
+
+    /** Sets who is told when the note or the progress of a search may have changed. Any thread may call it. */
+    public void watch(Runnable newListener) {
+        listener = newListener;
+    }
+
+    void changed() {
+        listener.run();
+    }
+
+    /**
+     * Returns the stamp for an attempt at a backup. It is stored first, so that no crash disowns the backup.
+     *
+     * @throws IOException if foreign backups have no hold yet, or the stamp cannot be stored; no backup must begin then
+     */
+    public LineageStamp beforeBackup(BackupRepository repository, boolean ofAllTables) throws IOException {
+        List<BackupEntry> backups = review(repository, false);
+        long seen = reviews.containsKey(repository.location())
+                ? backups.stream().mapToLong(BackupEntry::sequence).max().orElse(0)
+                : BackupOrigin.MAX_SEQUENCE;
+        LineageStamp stamp = newStamp(repository.location(), backups, seen, ofAllTables);
+        data.newData().update(ReplacementState::withBackup);
+        data.save();
+        cluster.share();
+        return stamp;
+    }
+
+    private synchronized LineageStamp newStamp(
+            Location location, List<BackupEntry> backups, long seen, boolean ofAllTables) {
+        long next = data.record().lineage.next(process);
+        if (backups.stream()
+                .flatMap(backup -> backup.stamp().stream())
+                .anyMatch(stamp -> stamp.process().equals(process) && stamp.number() >= next)) {
+            // A snapshot of a virtual machine has brought back this process with its memory.
+            process = context.newToken();
+        }
+        LineageStamp stamp = new LineageStamp(
+                process,
+                data.record().lineage.next(process),
+                seen,
+                ofAllTables,
+                data.doubt(),
+                data.record().noticeCause(location).flatMap(NoticeCause::hold).isPresent());
+        data.change(record ->
+                record.lineage = record.lineage.withMade(stamp, context.clock().instant()));
+        return stamp;
+    }
+
+    /** Called before a rule is applied, which must know what was adopted and what other members have made. */
+    public void beforeRule(BackupRepository repository) throws IOException {
+        LineageState record = data.record();
+        if (record.adoption(repository.location()).isPresent() || !record.recoveries.isEmpty()) {
+            try {
+                review(repository, false);
+            } catch (StoreFullException e) {
+                LOG.debug("The foreign backups at {} stay until the cleanup has made room", repository.location(), e);
+            }
+        }
+        cluster.share();
+    }
+
+    /** Called when this member writes shards for another one, whose stamp must outlast a plan store in memory. Does not block. */
+    public void backupOfOtherMember() {
+        cluster.shareSoon();
+    }
+
+    /** Called when a rule has met a foreign backup. */
+    public void foundForeign(BackupRepository repository) {
+        try {
+            if (data.record().noticeCause(repository.location()).isEmpty() && cluster.askMembers()) {
+                review(repository, true);
+            }
+        } catch (IOException e) {
+            LOG.debug(
+                    "The next search reviews {}", repository.location(), e); // The cleanup may make room for the hold.
+        }
+    }
+
+    /** Returns the backups of the writer at a location. No rule applies below a root, so no notice is needed there. */
+    List<BackupEntry> review(BackupRepository repository, boolean afresh) throws IOException {
+        ForeignBackupScan review = reviews.get(repository.location());
+        try {
+            return review == null ? List.of() : review.run(repository, afresh);
+        } finally {
+            changed();
+        }
+    }
+
+    /** Takes over what the backup tool has restored. Called once, before the node takes requests. */
+    public void restoredByTool(ToolRestores restores) {
+        List<RecordedRestore> found = restores.recoveries();
+        if (found.isEmpty()) {
+            return;
+        }
+        data.change(next -> found.forEach(next::add));
+        try {
+            data.save();
+            data.newData().update(ReplacementState::withoutRestored);
+            restores.forgetRecoveries();
+        } catch (IOException e) {
+            LOG.debug("The next start takes over the restores of the backup tool again", e);
+        }
+    }
+
+    /** Called when a restore has brought back tables. If the location fails, a later review judges the restore. */
+    public void restored(String location, BackupId backup, List<TableName> tables) {
+        Location source = Location.parse(location);
+        Set<TableName> back = restoredByAllMembers(new ReplacementState.Restored(source, backup, Set.copyOf(tables)));
+        data.change(next -> next.add(new RecordedRestore(
+                backup, Optional.of(source), Optional.empty(), back, now(), RecordedRestore.Status.OTHER)));
+        try (BackupRepository repository = repositories.open(source)) {
+            if (!reviews.containsKey(source)) {
+                recoveries.judge(repository, List.of());
+            }
+            review(repository, false);
+        } catch (IOException | RejectedRequestException e) {
+            LOG.warn(
+                    "Backup {} is restored, but its location does not know that yet. The node tries again by itself.",
+                    backup,
+                    e);
+        }
+    }
+
+    /** Other members may have coordinated the restore of other tables of the backup. */
+    private Set<TableName> restoredByAllMembers(ReplacementState.Restored restored) {
+        try {
+            data.newData().update(state -> state.withRestored(restored));
+            cluster.askMembers();
+            return state().flatMap(ReplacementState::restored)
+                    .filter(all -> all.backup().equals(restored.backup()))
+                    .orElse(restored)
+                    .tables();
+        } catch (IOException e) {
+            LOG.debug("The other members do not learn of the restore of backup {}", restored.backup(), e);
+            return restored.tables();
+        }
+    }
+
+    /** Returns a time that is not before any backup of the notice, even if the clock of the lost node was ahead. */
+    private Instant now() {
+        return Stream.concat(
+                        Stream.of(context.clock().instant()),
+                        data.record().noticeCauses.values().stream().map(NoticeCause::time))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /**
+     * Adopts the backups that the node's writer has now, releases all its holds, and ends the note.
+     *
+     * @throws IOException if a location fails; the note ends all the same, and that location follows when it answers
+     */
+    public void dismiss() throws IOException {
+        Instant now = now();
+        data.change(next -> {
+            locations().forEach(location -> next.adoptions.put(location, PendingAdoption.byDismissal(location, now)));
+            next.recoveries.clear();
+        });
+        data.newData().end();
+        changed();
+        List<IOException> failures = new ArrayList<>();
+        for (Location location : locations()) {
+            try {
+                repositories.ask(location, repository -> {
+                    review(repository, false);
+                    return true;
+                });
+            } catch (IOException e) {
+                failures.add(e);
+            } catch (RejectedRequestException e) {
+                failures.add(new ExplainedException(String.valueOf(e.getMessage()), e));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+        data.save();
+    }
+}

@@ -1,0 +1,211 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.RestoreContext;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * A restore on a node that is not in a cluster: it has all shards, and decides alone.
+ *
+ * <pre>
+ *   for each table:  staging ──► all shards downloaded and verified ──► staged ──► put in place by the host ──► live ──► old table dropped
+ *                       └──────────────── any error ──────────────────► failed: staged files removed, old table unchanged
+ * </pre>
+ *
+ * <p>Each step is stored in the plan before the next one starts, so that every attempt continues where the last one ended. Used by one
+ * thread.
+ */
+public final class SingleNodeRestore {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final RestoreContext context;
+    private final RestorePlans plans;
+    private final MemberRestore member;
+    private final RestoreId restore;
+    private final Consumer<String> warnings;
+
+    /** Creates a job for a restore whose plan is stored. */
+    public SingleNodeRestore(RestoreContext context, RestoreId restore, BackupRepository.Opener repositories) {
+        this(context, restore, repositories, warning -> {});
+    }
+
+    /** @param warnings receives what the result should say; a later attempt may repeat it */
+    public SingleNodeRestore(
+            RestoreContext context,
+            RestoreId restore,
+            BackupRepository.Opener repositories,
+            Consumer<String> warnings) {
+        this.warnings = warnings;
+        this.context = context;
+        this.restore = restore;
+        this.plans = new RestorePlans(context.plans());
+        this.member =
+                new MemberRestore(context, RestorePlan.SINGLE_NODE, "", plans, repositories, PlannedTable::shards);
+    }
+
+    private RestorePlan plan() throws IOException {
+        return plans.read(restore)
+                .orElseThrow(() -> new ExplainedException(
+                        "The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
+    }
+
+    /** Returns the tables that do not exist until this restore brings them back under their own names. */
+    public Set<TableName> missingTables() throws IOException {
+        return member.missingTables(plan());
+    }
+
+    /**
+     * Runs or continues the restore.
+     *
+     * @return the outcome of each table, in the requested order
+     * @throws JobStoppedException if the job is stopped. After {@code CANCELED}, staged files are removed and live tables stay live. After
+     *     {@code CLOSING}, everything stays for the next attempt
+     * @throws IOException if the store fails, or the plan cannot be written; everything stays for the next attempt
+     */
+    public List<RestoredTable> run(JobControl control) throws IOException {
+        try {
+            addMissingShards();
+            List<PlannedTable> tables = stagedFirst();
+            control.total(
+                    tables.stream().mapToLong(PlannedTable::bytes).sum(),
+                    tables.stream().mapToInt(table -> table.shards().size()).sum());
+            for (PlannedTable table : tables) {
+                control.phase(
+                        "table " + table.target(), table.bytes(), table.shards().size());
+                settle(table, control);
+            }
+            control.phase("", 0, 0);
+            return plan().outcome();
+        } catch (JobStoppedException e) {
+            if (e.reason() == JobStoppedException.Reason.CANCELED) {
+                abort(RestoredTable.CANCELED);
+            }
+            throw e;
+        } finally {
+            member.forgetSettled(List.of());
+        }
+    }
+
+    private void addMissingShards() throws IOException {
+        RestorePlan plan = plan();
+        for (PlannedTable table : plan.tables()) {
+            if (table.shards().isEmpty() && !table.state().isSettled()) {
+                member.addShards(plan, table);
+            }
+        }
+    }
+
+    /** Returns the staged tables before the others: the host may have put a staged table in place already. */
+    private List<PlannedTable> stagedFirst() throws IOException {
+        return plan().tables().stream()
+                .sorted(Comparator.comparing(table -> table.state() != TableState.STAGED))
+                .toList();
+    }
+
+    private void settle(PlannedTable table, JobControl control) throws IOException {
+        Staging key = new Staging(restore, table.target());
+        if (table.state() == TableState.STAGING) {
+            member.stage(key, table.shards(), control);
+        }
+        if (!table.state().isSettled()) {
+            member.commitAlone(key, control);
+        }
+        PlannedTable settled = plan().table(key.table()).orElseThrow();
+        switch (settled.state()) {
+            case LIVE -> {
+                control.log("table " + key.table() + " is live");
+                drop(key);
+            }
+            case FAILED -> {
+                control.log(Sentences.join(
+                        "Table " + key.table() + " failed", settled.error().orElse("")));
+                removeStaged(key);
+            }
+            case STAGING, STAGED, SKIPPED -> {}
+        }
+    }
+
+    private void drop(Staging key) {
+        reportRemoved(key);
+        try {
+            context.target().drop(restore, key.table());
+        } catch (Exception e) {
+            // The table is live. The next start finds the rest, because it belongs to no plan.
+            LOG.warn(
+                    "Restore {}: the replaced files of table {} could not be removed. The node tries again at its next start.",
+                    restore,
+                    key.table(),
+                    e);
+        }
+    }
+
+    private void reportRemoved(Staging key) {
+        try {
+            TableLayout.of(context.target()).removes(restore, key.table()).ifPresent(warning -> {
+                LOG.warn("Restore {}: {}", restore, warning);
+                warnings.accept(warning);
+            });
+        } catch (IOException | RuntimeException e) {
+            // The disk may be full until the replaced table is dropped.
+            LOG.warn("Restore {}: what is removed with table {} could not be recorded", restore, key.table(), e);
+        }
+    }
+
+    /** Removes what is staged for a table. If that fails, the next start removes it. */
+    private void removeStaged(Staging key) {
+        try {
+            member.abort(key);
+        } catch (Exception e) {
+            LOG.warn(
+                    "Restore {}: the staged files of table {} could not be removed. The node tries again at its next start.",
+                    restore,
+                    key.table(),
+                    e);
+        }
+    }
+
+    /**
+     * Settles all tables that are not live as failed, and removes their staged files. No attempt follows.
+     *
+     * @param reason the error that these tables get
+     * @return the outcome of each table, in the requested order
+     * @throws UnknownTableStateException if the host cannot tell whether a staged table is in place; nothing is removed
+     */
+    public List<RestoredTable> abort(String reason) throws IOException {
+        return abortPlan(reason).outcome();
+    }
+
+    /** Settles the tables as {@link #abort} does, and returns the plan. */
+    public RestorePlan abortPlan(String reason) throws IOException {
+        RestorePlan plan = plan();
+        for (PlannedTable table : plan.tables()) {
+            member.recordCommitted(plan, table);
+        }
+        // The plan comes first: no attempt may continue from shards that are removed.
+        plans.abort(restore, reason);
+        RestorePlan aborted = plan();
+        for (PlannedTable table : aborted.tables()) {
+            Staging key = new Staging(restore, table.target());
+            switch (table.state()) {
+                case LIVE -> drop(key);
+                case FAILED -> removeStaged(key);
+                case STAGING, STAGED, SKIPPED -> {}
+            }
+        }
+        return aborted;
+    }
+}

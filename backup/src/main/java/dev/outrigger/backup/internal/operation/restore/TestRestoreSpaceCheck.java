@@ -1,0 +1,106 @@
+package dev.outrigger.backup.internal.operation.restore;
+
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.operation.restore.RestorePlanner.LocalShards;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.context.ReadableUnits;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
+import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.repository.context.RestoreContext;
+import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Checks that a test restore leaves a tenth of the volume free for the live tables. Safe for use by many threads. */
+public final class TestRestoreSpaceCheck {
+
+    static final int RESERVE = 10;
+
+    private final RestoreContext context;
+    private final LocalShards testedHere;
+
+    /** @param testedHere tells which shards this node tests */
+    public TestRestoreSpaceCheck(RestoreContext context, LocalShards testedHere) {
+        this.context = context;
+        this.testedHere = testedHere;
+    }
+
+    /**
+     * Checks the space for a backup before its test restore is accepted. One table is staged at a time, so the largest decides.
+     *
+     * @throws RejectedRequestException with {@code NO_SPACE} if the test restore would certainly fail
+     * @throws Exception if the store or the host fails
+     */
+    public void require(Manifest backup, BackupRepository repository) throws Exception {
+        Optional<ManifestTable> largest =
+                backup.tables().stream().max(Comparator.comparingLong(ManifestTable::rawBytes));
+        if (largest.isEmpty() || context.priority().isTestRestoreRunning()) {
+            return; // The space that another test restore needs now is free again when this one begins.
+        }
+        TableName table = largest.get().name();
+        List<ManifestShard> shards = new ArrayList<>();
+        for (ManifestShard shard : largest.get().shards()) {
+            if (testedHere.isHere(table, shard.id())) {
+                shards.add(shard);
+            }
+        }
+        if (!shards.isEmpty() && hasFingerprints(largest.get(), repository)) {
+            RestoreId id = new RestoreId(UUID.randomUUID().toString());
+            try {
+                require(context, id, table, shards);
+            } finally {
+                context.target().abort(id, table);
+            }
+        }
+    }
+
+    /** Tells whether the host certainly opens the table. Otherwise it may have the backup read, which needs no space. */
+    private boolean hasFingerprints(ManifestTable table, BackupRepository repository) throws IOException {
+        try {
+            return repository.files().metadata(table).fingerprints() > 0;
+        } catch (BadManifestException | FailedReadException e) {
+            return false; // The test restore finds and records the damage.
+        }
+    }
+
+    /**
+     * Checks the space for shards of one table. Creates a staging directory, which the caller removes.
+     *
+     * @return the bytes that must stay free
+     * @throws RejectedRequestException with {@code NO_SPACE} if there is not enough
+     * @throws Exception if the host fails
+     */
+    static long require(RestoreContext context, RestoreId id, TableName table, List<ManifestShard> shards)
+            throws Exception {
+        long needed = shards.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
+
+        long reserve = Files.getFileStore(
+                                context.target().stage(id, table, shards.get(0).id()))
+                        .getTotalSpace()
+                / RESERVE;
+        require(context, table, needed, reserve);
+        return reserve;
+    }
+
+    static void require(RestoreContext context, TableName table, long needed, long reserve) throws Exception {
+        long usable = context.target().usableBytes();
+        if (usable - needed < reserve) {
+            throw new RejectedRequestException(
+                    Reason.NO_SPACE,
+                    "There is too little space for a test restore of table " + table + ": it needs "
+                            + ReadableUnits.size(needed) + " beside a reserve of " + ReadableUnits.size(reserve)
+                            + ", and the volume of the data directory has " + ReadableUnits.size(usable)
+                            + " free. Free space there, or enlarge the volume.");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Finds length and version of many files with few requests. It jumps ahead in listings and may miss a file, so its callers ask again for
+ * those. {@link PrefixListing} finds files whose names are unknown, and must miss none.
+ */
+final class BatchObjectLookup {
+
+    private static final int PAGE = 1_000;
+
+    /** A bucket bills a page like a dozen requests for single files, and pages wait for each other. */
+    private static final int MIN_NAMES_PER_PAGE = 10;
+
+    /** The metadata and the shards of even a small backup are far apart. */
+    private static final int FREE_PAGES = 3;
+
+    private BatchObjectLookup() {}
+
+    /** Finds data files, which are evenly spread among those of other backups. So the first pages show whether more are worth it. */
+    static Map<ObjectName, StoredObject> findDataFiles(ObjectStore store, Collection<ObjectName> names)
+            throws IOException {
+        return find(store, names, 0, new TreeSet<>());
+    }
+
+    /** Finds manifests. The oldest come first and are far apart, while the newest are close together. */
+    static Map<ObjectName, StoredObject> findManifests(ObjectStore store, Collection<ObjectName> names)
+            throws IOException {
+        NavigableSet<String> rest = new TreeSet<>();
+        Map<ObjectName, StoredObject> found = find(store, names, names.size(), rest);
+        ParallelRequests.of(store)
+                .map(names.stream().filter(name -> rest.contains(name.value())).toList(), name -> stat(store, name))
+                .forEach(answer -> answer.ifPresent(object -> found.put(object.name(), object)));
+        return found;
+    }
+
+    private static Optional<StoredObject> stat(ObjectStore store, ObjectName name) throws IOException {
+        try {
+            return store.stat(name);
+        } catch (StoreException e) {
+            if (!e.isPermanent() && !e.mayConcernOneObject()) {
+                throw e;
+            }
+            return Optional.empty(); // Its reader finds out what is wrong with it.
+        }
+    }
+
+    /**
+     * Lists only the pages on which the names are, and gives up if other files spread them over too many. So a file may exist although the
+     * result lacks it.
+     *
+     * @param expected how many names the pages may be trusted to find
+     * @param wanted receives the names that no page has reached
+     */
+    private static Map<ObjectName, StoredObject> find(
+            ObjectStore store, Collection<ObjectName> names, int expected, NavigableSet<String> wanted)
+            throws IOException {
+        Map<ObjectName, StoredObject> found = new HashMap<>();
+        Function<ObjectName, Optional<StoredObject>> quick = store.quickLookup();
+        for (ObjectName name : names) {
+            quick.apply(name).ifPresentOrElse(object -> found.put(name, object), () -> wanted.add(name.value()));
+        }
+        if (!found.isEmpty()) { // This is a directory, which each page would read as a whole.
+            return found;
+        }
+        for (int pages = 0;
+                !wanted.isEmpty() && pages < FREE_PAGES + Math.max(expected, found.size()) / MIN_NAMES_PER_PAGE;
+                pages++) {
+            String first = wanted.first();
+            List<StoredObject> page =
+                    store.list(commonPrefix(first, wanted.last()), first.substring(0, first.length() - 1), PAGE);
+            page.stream()
+                    .filter(object -> wanted.contains(object.name().value()))
+                    .forEach(object -> found.put(object.name(), object));
+            String end = page.size() < PAGE
+                    ? wanted.last()
+                    : page.get(PAGE - 1).name().value();
+            wanted.headSet(end, true).clear();
+        }
+        return found;
+    }
+
+    /** Is no longer than the text after which the listing begins, since some stores want that text to have the prefix. */
+    private static String commonPrefix(String first, String last) {
+        int length = 0;
+        while (length < Math.min(first.length() - 1, last.length()) && first.charAt(length) == last.charAt(length)) {
+            length++;
+        }
+        return first.substring(0, length);
+    }
+}

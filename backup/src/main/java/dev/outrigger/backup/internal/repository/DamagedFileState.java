@@ -1,0 +1,16 @@
+package dev.outrigger.backup.internal.repository;
+
+import java.util.Locale;
+
+/** The state of a damaged file. */
+public enum DamagedFileState {
+    /** The file does not exist. */
+    MISSING,
+    /** The file differs from what was written. */
+    CORRUPT;
+
+    /** Returns the value in JSON. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.repository.context.Retries.Tries;
+import dev.outrigger.backup.store.ObjectStore.Visitor;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Begins a listing again after an outage, and passes on only what the visitor has not seen. It does not continue after the last name, which
+ * would hide a store that sends its pages in a wrong order. Used by one thread, once.
+ */
+final class RetryingListing implements Visitor {
+
+    private final Tries tries;
+    private final Visitor visitor;
+
+    private String greatest = "";
+
+    /** The visited names with which the greatest one begins. Other such names may still come, since a bucket may list them late. */
+    private final List<String> beginnings = new ArrayList<>();
+
+    private boolean isRepeated;
+    private boolean isVisiting;
+
+    /** Lists objects, ascending by name. */
+    @FunctionalInterface
+    interface Listing {
+
+        void forEach(Visitor visitor) throws IOException;
+    }
+
+    private RetryingListing(Tries tries, Visitor visitor) {
+        this.tries = tries;
+        this.visitor = visitor;
+    }
+
+    static void run(RetryingRequests requests, String prefix, Listing listing, Visitor visitor) throws IOException {
+        try (Tries tries = requests.begin("list " + prefix)) {
+            new RetryingListing(tries, visitor).run(requests, listing);
+            tries.succeeded();
+        }
+    }
+
+    private void run(RetryingRequests requests, Listing listing) throws IOException {
+        while (true) {
+            try {
+                if (requests.mayBeUnmounted(isRepeated)) {
+                    requests.requireWitness();
+                }
+                listing.forEach(this);
+                return;
+            } catch (StoreException e) {
+                if (isVisiting) { // The requests of the visitor have had their own retries.
+                    throw e;
+                }
+                requests.await(tries, true, e);
+                isRepeated = true;
+            }
+        }
+    }
+
+    @Override
+    public void visit(StoredObject object) throws IOException {
+        String name = object.name().value();
+        if (name.compareTo(greatest) > 0) {
+            greatest = name;
+            beginnings.removeIf(earlier -> !name.startsWith(earlier));
+        } else if (isRepeated && (!greatest.startsWith(name) || beginnings.contains(name))) {
+            return;
+        }
+        beginnings.add(name);
+        tries.advanced();
+        isVisiting = true;
+        visitor.visit(object);
+        isVisiting = false;
+    }
+}

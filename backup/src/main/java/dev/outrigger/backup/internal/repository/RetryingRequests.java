@@ -1,0 +1,158 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName;
+import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.internal.repository.context.Retries.Tries;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.RequestRepeater;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreProbe;
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Repeats the requests of one job at one location, and tells an outage from a bad file. For that it has a <em>witness</em>: a backup whose
+ * manifest or lock the job has seen. A lock is removed only when there is a manifest, whose name never becomes free. So a store that returns
+ * neither fails as a whole. Safe for use by many threads.
+ */
+final class RetryingRequests implements RequestRepeater {
+
+    private final Location location;
+    private final ObjectStore store;
+    private final Retries retries;
+
+    /** The manifest of the witness, or its lock and then its manifest. */
+    private volatile List<ObjectName> witness = List.of();
+
+    private volatile boolean hasFailedOutside;
+
+    /** @param store that of the location, without retries */
+    RetryingRequests(Location location, ObjectStore store, Retries retries) {
+        this.location = location;
+        this.store = store;
+        this.retries = retries;
+    }
+
+    /** Sends a request that writes. No file can be the cause of its failure. */
+    @Override
+    public <T> T send(String kind, Request<T> request) throws IOException {
+        try (Tries tries = begin(kind)) {
+            T result = repeat(tries, false, again -> {
+                if (mayBeUnmounted(again)) {
+                    requireWitness();
+                }
+                return request.send(again);
+            });
+            tries.succeeded();
+            return result;
+        }
+    }
+
+    /** Sends a request that a bad file can fail. */
+    <T> T ask(String kind, Request<T> request) throws IOException {
+        try (Tries tries = begin(kind)) {
+            T result = repeat(tries, true, request);
+            tries.succeeded();
+            return result;
+        }
+    }
+
+    /** Sends a request for a file that may be missing. */
+    <T> Optional<T> find(String kind, Request<Optional<T>> request) throws IOException {
+        return ask(kind, again -> {
+            Optional<T> found = request.send(again);
+            if (found.isEmpty() && mayBeUnmounted(again)) {
+                requireWitness();
+                return request.send(true); // The disk may have come back between the two requests.
+            }
+            return found;
+        });
+    }
+
+    /** Notes that a request of the job has failed which is not repeated. */
+    void failedOutside() {
+        hasFailedOutside = true;
+    }
+
+    /** A first try is in doubt too while another thread waits. */
+    boolean mayBeUnmounted(boolean again) {
+        return again || hasFailedOutside || retries.isWaiting();
+    }
+
+    Tries begin(String kind) {
+        return retries.begin(location, kind);
+    }
+
+    /** Sends a request until it succeeds, or its failure is final. */
+    <T> T repeat(Tries tries, boolean fileMayFail, Request<T> request) throws IOException {
+        for (boolean again = false; ; again = true) {
+            try {
+                return request.send(again);
+            } catch (StoreException | EOFException e) {
+                await(tries, fileMayFail, e);
+            }
+        }
+    }
+
+    /** Returns when the request is due again, and throws if it is not repeated. */
+    void await(Tries tries, boolean fileMayFail, IOException e) throws IOException {
+        if (!(StoreException.of(e) instanceof StoreException failure) || !failure.isWorthRepeating()) {
+            throw e;
+        }
+        boolean isSuspect = fileMayFail && failure.mayConcernOneObject();
+        if ((isSuspect && storeAnswers()) ? tries.awaitFile(failure) : tries.awaitStore(failure)) {
+            return;
+        }
+        // Readers record doubt about a file for some kinds of failure. An outage must not look like one of those.
+        throw isSuspect && !tries.hasFailedAlone()
+                ? new StoreException(StoreException.Kind.WAIT, failure.diagnosis(), e)
+                : e;
+    }
+
+    /** Notes that the store has returned or written a file of the location. */
+    void exists(ObjectName name) {
+        if (witness.size() == 1) {
+            return;
+        }
+        RepositoryFileName.parse(name).ifPresent(file -> {
+            if (file instanceof RepositoryFileName.ManifestName) {
+                witness = List.of(name);
+            } else if (file instanceof RepositoryFileName.LockName lock && witness.isEmpty()) {
+                witness = List.of(name, new BackupNames(lock.id()).manifest());
+            }
+        });
+    }
+
+    private boolean storeAnswers() throws IOException {
+        try {
+            if (witness.isEmpty()) {
+                store.list(StoreProbe.PREFIX, "", 1);
+            }
+            requireWitness();
+            return true;
+        } catch (StoreException e) {
+            return e.isPermanent();
+        }
+    }
+
+    /** While a disk is mounted again, its mount point is an empty directory. All files seem to be missing then, and a write goes to another disk. */
+    void requireWitness() throws IOException {
+        List<ObjectName> known = witness;
+        for (ObjectName name : known) {
+            if (store.read(name, 1).isPresent()) {
+                return;
+            }
+        }
+        if (!known.isEmpty()) {
+            throw new StoreException(
+                    StoreException.Kind.WAIT,
+                    "The file " + known.get(0) + " has vanished from " + location,
+                    "Check that the disk is mounted, and that no other program deletes files there.");
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.ObjectExistsException;
+import dev.outrigger.backup.store.StoreException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps a forgotten setting from deleting backups. What an operator has set is {@linkplain KeepRecord recorded} at the location, and goes on
+ * keeping backups for every process that starts without it. The backup protocol has the proof, under "Forgotten settings". Immutable.
+ *
+ * @param policy with which this process runs
+ * @param ofHost the policy before the operator's settings have changed it
+ * @param given the settings that the operator has given to the backups of this process, also with the value {@code none}
+ * @param ofSidecar the settings that the operator has given to the sidecar, and that the policy has. The host may have passed them on in its
+ *     code. Empty until the sidecar starts. Before that, any value of the host may be the operator's
+ */
+public record ForgottenSettingGuard(
+        BackupPolicy policy, BackupPolicy ofHost, Set<KeepSetting> given, Optional<Set<KeepSetting>> ofSidecar) {
+
+    /** Each lost race is a write of another member, and a member writes once in a cleanup. */
+    private static final int MAX_ATTEMPTS = 10;
+
+    public ForgottenSettingGuard {
+        given = Set.copyOf(given);
+    }
+
+    /** Creates the settings of a process whose host passes none on in its code. */
+    public ForgottenSettingGuard(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSetting> given) {
+        this(policy, ofHost, given, Optional.of(Set.of()));
+    }
+
+    /**
+     * A setting that has a recorded value, and that this process was not given.
+     *
+     * @param ofHost the value that the host's code has in its place, if it has one
+     */
+    public record Forgotten(KeepSetting setting, String recorded, Optional<String> ofHost) {}
+
+    /** Returns the settings of a policy that no operator has changed. */
+    public static ForgottenSettingGuard unchanged(BackupPolicy policy) {
+        return new ForgottenSettingGuard(policy, policy, Set.of());
+    }
+
+    /** @param names of the sidecar's settings whose values the policy has; empty until the sidecar starts */
+    ForgottenSettingGuard withSidecar(Optional<Set<String>> names) {
+        return new ForgottenSettingGuard(policy, ofHost, given, names.map(KeepSetting::among));
+    }
+
+    /** Records the given settings, unless the location has these values already. The values of forgotten settings stay. */
+    public void record(BackupRepository repository, WriterName writer)
+            throws IOException, UnreadableKeepRecordException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            KeepRecord last = read(repository, writer);
+            Map<KeepSetting, String> next = valuesAfter(last);
+            try {
+                if (!next.equals(last.values())) {
+                    last.writeNext(repository, next);
+                }
+                return;
+            } catch (ObjectExistsException e) {
+                // The values of the other process must reach the next generation too.
+            }
+        }
+        throw new StoreException(
+                StoreException.Kind.WAIT,
+                "Other nodes keep changing the keep settings that are recorded at " + repository.location(),
+                "Give all nodes of writer " + writer + " the same backup-keep settings.");
+    }
+
+    private Map<KeepSetting, String> valuesAfter(KeepRecord last) {
+        Map<KeepSetting, String> next = new EnumMap<>(KeepSetting.class);
+        next.putAll(ofSidecar.isPresent() ? forgottenValues(last) : last.values());
+        // Also a "none" that the host has passed on, since its code may have a value without that setting.
+        ofSidecar.orElse(Set.of()).forEach(setting -> next.put(setting, setting.valueIn(policy)));
+        for (KeepSetting setting : given) {
+            // "none" matters only where it removes a value of the host.
+            if (valueIn(policy, setting).isPresent() || valueIn(ofHost, setting).isPresent()) {
+                next.put(setting, setting.valueIn(policy));
+            } else {
+                next.remove(setting);
+            }
+        }
+        if (RetentionRule.of(policy).isEmpty() && next.keySet().equals(Set.of(KeepSetting.TIME_ZONE))) {
+            next.clear(); // Without a rule, the zone keeps nothing.
+        }
+        return next;
+    }
+
+    /** Returns the rule that keeps what the policy keeps, and what it would keep with the forgotten settings; empty if all backups stay. */
+    public Optional<RetentionRule> rule(BackupRepository repository, WriterName writer)
+            throws IOException, UnreadableKeepRecordException {
+        Map<KeepSetting, String> forgotten = forgottenValues(read(repository, writer));
+        Optional<RetentionRule> own = RetentionRule.of(policy);
+        return forgotten.isEmpty()
+                ? own
+                : own.flatMap(rule -> ruleWith(forgotten).map(rule::union));
+    }
+
+    /** Returns the settings that the operator should set again. */
+    public List<Forgotten> forgotten(BackupRepository repository, WriterName writer)
+            throws IOException, UnreadableKeepRecordException {
+        return forgottenValues(read(repository, writer)).entrySet().stream()
+                .map(each -> new Forgotten(each.getKey(), each.getValue(), valueIn(ofHost, each.getKey())))
+                .toList();
+    }
+
+    private KeepRecord read(BackupRepository repository, WriterName writer)
+            throws IOException, UnreadableKeepRecordException {
+        return KeepRecord.read(repository, writer, new RuleName(policy.rule()));
+    }
+
+    /** Returns the recorded values whose settings were not given, unless the host's code has taken their place. */
+    private Map<KeepSetting, String> forgottenValues(KeepRecord record) {
+        Map<KeepSetting, String> absent = new EnumMap<>(KeepSetting.class);
+        record.values().forEach((setting, value) -> {
+            if (!isGiven(setting) && !value.equals(setting.valueIn(policy))) {
+                absent.put(setting, value);
+            }
+        });
+        if (absent.containsValue(KeepSetting.NONE) && ruleWith(absent).isPresent()) {
+            // The host's value keeps more than "none", unless that has removed the whole rule.
+            absent.values().removeIf(KeepSetting.NONE::equals);
+        }
+        return absent;
+    }
+
+    private boolean isGiven(KeepSetting setting) {
+        return given.contains(setting) || ofSidecar.orElse(Set.of()).contains(setting);
+    }
+
+    private Optional<RetentionRule> ruleWith(Map<KeepSetting, String> values) {
+        BackupPolicy empty = BackupPolicy.at(policy.location()).rule(policy.rule());
+        BackupPolicy changed = policy.times()
+                .backups()
+                .map(empty::backupAt)
+                .or(() -> policy.backupInterval().map(interval -> empty.backupEvery(interval, Duration.ZERO)))
+                .orElse(empty);
+        for (KeepSetting setting : KeepSetting.values()) {
+            changed = setting.addTo(changed, values.getOrDefault(setting, setting.valueIn(policy)));
+        }
+        // The schedule may be forgotten too. An age alone is no valid rule, but it can keep backups beside one.
+        boolean needsCount = changed.keepFor().isPresent() && changed.keepLast().isEmpty();
+        return RetentionRule.of(needsCount ? changed.keepLast(1) : changed);
+    }
+
+    private static Optional<String> valueIn(BackupPolicy policy, KeepSetting setting) {
+        return Optional.of(setting.valueIn(policy)).filter(value -> !value.equals(setting.defaultValue()));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import static dev.outrigger.backup.internal.repository.retention.DatedBackups.POLICY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
+import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.MemoryStore.Operation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two members of one writer have different settings, and one of them pauses. */
+class ForgottenSettingGuardTest {
+
+    private static final BackupPolicy OF_HOST = POLICY.keepLast(1);
+    private static final ForgottenSettingGuard NONE = ForgottenSettingGuard.unchanged(OF_HOST);
+    private static final ForgottenSettingGuard LAST =
+            new ForgottenSettingGuard(OF_HOST.keepLast(3), OF_HOST, Set.of(KeepSetting.LAST));
+    private static final ForgottenSettingGuard MONTHLY =
+            new ForgottenSettingGuard(OF_HOST.keepMonthly(2), OF_HOST, Set.of(KeepSetting.MONTHLY));
+
+    private TestLocation location;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws IOException {
+        location = new TestLocation(directory);
+    }
+
+    @Test
+    void theLoserOfARaceAddsItsValueToThatOfTheWinner() throws Exception {
+        expire(MONTHLY, pausedBefore(Operation.PUT_IF_ABSENT, "~keep~", () -> expire(LAST, location.store)));
+
+        assertThat(NONE.forgotten(
+                        location.repository(location.store), location.context().writer()))
+                .extracting(ForgottenSettingGuard.Forgotten::recorded)
+                .containsExactly("3", "2");
+    }
+
+    @Test
+    void aPausedMemberObeysWhatWasRecordedBeforeItReadTheBackups() throws Exception {
+        expire(NONE, pausedBefore(Operation.LIST, "~dropped~", () -> {
+            location.backup("b1");
+            location.backup("b2");
+            return expire(LAST, location.store);
+        }));
+
+        assertThat(location.listedIds()).containsExactlyInAnyOrder("b1", "b2");
+    }
+
+    @Test
+    void aPausedMemberObeysACalendarThatWasRecordedMeanwhile() throws Exception {
+        expire(NONE, pausedBefore(Operation.LIST, "~dropped~", () -> {
+            location.backup("oldest");
+            location.backup("newest");
+            return expire(MONTHLY, location.store);
+        }));
+
+        assertThat(location.listedIds()).containsExactlyInAnyOrder("oldest", "newest");
+    }
+
+    @Test
+    void aDryRunRecordsNothing() throws Exception {
+        new BackupExpiration(
+                        location.context(), location.repository(location.store).dryRun(), new RecordingControl())
+                .run(LAST);
+
+        assertThat(location.names()).isEmpty();
+    }
+
+    private Object expire(ForgottenSettingGuard settings, MemoryStore store) throws IOException {
+        return new BackupExpiration(location.context(), location.repository(store), new RecordingControl())
+                .run(settings);
+    }
+
+    /** Returns a store that lets others act before the first such operation. */
+    private MemoryStore pausedBefore(Operation paused, String part, Callable<?> others) {
+        AtomicBoolean acted = new AtomicBoolean();
+        MemoryStore store = location.store.newClient();
+        store.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) {
+                if (operation == paused && name.contains(part) && !acted.getAndSet(true)) {
+                    try {
+                        others.call();
+                    } catch (Exception e) {
+                        throw new AssertionError(e);
+                    }
+                }
+            }
+        });
+        return store;
+    }
+}

@@ -1,0 +1,176 @@
+package dev.outrigger.backup.tool;
+
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
+import dev.outrigger.backup.internal.repository.retention.DroppedTables;
+import dev.outrigger.backup.internal.repository.retention.LastKnownTables;
+import dev.outrigger.backup.spi.TableName;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The reasons for which a backup is restored only if the operator names it. Used by one thread. */
+final class RestoreObjections {
+
+    private final OpenLocation at;
+    private final WriterHistory history;
+    private final DataLossHistory losses;
+    private final Map<BackupId, Set<TableName>> dropped;
+
+    /**
+     * Why a backup is not taken unasked.
+     *
+     * @param label a few words for a list
+     * @param message what is wrong with which backup, without a final period
+     */
+    record Objection(ExitCode code, String label, String message) {}
+
+    private RestoreObjections(OpenLocation at, WriterHistory history, Map<BackupId, Set<TableName>> dropped) {
+        this.at = at;
+        this.history = history;
+        this.losses = history.listing().losses();
+        this.dropped = dropped;
+    }
+
+    static RestoreObjections read(OpenLocation at, WriterHistory history) throws IOException {
+        return new RestoreObjections(at, history, DroppedTables.declared(at.repository(), history.writer()));
+    }
+
+    /** Returns the gravest objection. */
+    Optional<Objection> to(PastBackup backup) throws IOException {
+        if (backup.refusal().isPresent()) {
+            return Optional.of(unusable(backup, backup.refusal().get()));
+        }
+        BackupContents content = backup.content().orElseThrow();
+        // The doubt that it is empty comes first. An operator who reads only "partial" might settle for it.
+        return interim(backup)
+                .or(() -> ofTwoNodes(backup))
+                .or(() -> damaged(backup))
+                .or(() -> partial(backup))
+                .or(() -> outOfOrder(backup, content))
+                .or(() -> lackingTables(backup, content));
+    }
+
+    private Objection unusable(PastBackup backup, BadManifestException refusal) throws IOException {
+        ToolException failure = at.refusal(backup.id(), refusal);
+        String doubt = backup.sequence() == PastBackup.UNKNOWN ? " No index has it, so it may be the newest." : "";
+        return new Objection(failure.code(), "unusable manifest", failure.getMessage() + doubt);
+    }
+
+    private Optional<Objection> interim(PastBackup backup) {
+        if (doubt(backup) != Doubt.NEW_DATA) {
+            return Optional.empty();
+        }
+        return Optional.of(new Objection(
+                ExitCode.NEEDS_ID,
+                "may be empty",
+                subject(backup) + " may be empty, because the node made it after it had lost its disk, and "
+                        + (losses.open().lower(backup.sequence()) == null
+                                ? "before it was restored"
+                                : "no older backup has been restored since")
+                        + ". If the node did have its data then, give the id "
+                        + backup.id().clientId()));
+    }
+
+    private Doubt doubt(PastBackup backup) {
+        return losses.doubt(
+                backup.sequence(),
+                backup.stamp(),
+                history.backups().get(history.backups().size() - 1).sequence());
+    }
+
+    /** While the newest backup shows two nodes, no older one is advised either: it could be that of the copy. */
+    private Optional<Objection> ofTwoNodes(PastBackup backup) {
+        if (!showsTwoNodes(backup) && !showsTwoNodes(history.backups().get(0))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Objection(
+                        ExitCode.NEEDS_ID,
+                        "may be of another node",
+                        subject(backup)
+                                + " may not have the data that you want, because different data has been backed up under this writer's name,"
+                                + " as by a copy of the node or by an old snapshot of its volume. Find out which backup is the right one, and give its id"));
+    }
+
+    private boolean showsTwoNodes(PastBackup backup) {
+        return doubt(backup) == Doubt.OTHER_DATA || history.backups().stream().anyMatch(backup::isConcurrentWith);
+    }
+
+    private Optional<Objection> damaged(PastBackup backup) {
+        return history.listing().checks(backup.id()).isDamaged()
+                ? Optional.of(new Objection(
+                        ExitCode.DAMAGED, "damaged", subject(backup) + " is damaged, as a node has found"))
+                : Optional.empty();
+    }
+
+    private static Optional<Objection> partial(PastBackup backup) {
+        return backup.failed().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Objection(
+                        ExitCode.NEEDS_ID,
+                        "partial",
+                        subject(backup) + " is partial: it lacks " + tables(backup.failed())));
+    }
+
+    /** A node counts from 1 again if the index is lost. Only then do the times matter. */
+    private Optional<Objection> outOfOrder(PastBackup backup, BackupContents content) {
+        return before(backup).stream()
+                .filter(other -> !other.isIndexed() || !backup.isIndexed())
+                .filter(other -> other.time().filter(content.time()::isBefore).isPresent())
+                .findFirst()
+                .map(other -> new Objection(
+                        ExitCode.NEEDS_ID,
+                        "may be older than " + other.id().clientId(),
+                        subject(backup) + " has the higher sequence number, but " + name(other)
+                                + " has the later time, and the index lacks one of them"));
+    }
+
+    /** Looks back to the last backup of all tables, or a second request for the same few tables would hide the others. */
+    private Optional<Objection> lackingTables(PastBackup backup, BackupContents content) {
+        if (content.isOfAllTables()) {
+            return Optional.empty();
+        }
+        LastKnownTables needed = new LastKnownTables(dropped);
+        for (PastBackup earlier : before(backup)) {
+            if (earlier.content().isEmpty() || doubt(earlier) == Doubt.NEW_DATA) {
+                continue;
+            }
+            needed.add(
+                    earlier.id(),
+                    earlier.requestedTables(),
+                    earlier.content().get().isOfAllTables());
+            List<TableName> lacking = needed.missingIn(backup.requestedTables());
+            if (!lacking.isEmpty()) {
+                return Optional.of(new Objection(
+                        ExitCode.NEEDS_ID,
+                        "lacks " + tables(lacking),
+                        subject(backup) + " was made on request, and lacks " + tables(lacking) + " of "
+                                + name(earlier)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<PastBackup> before(PastBackup backup) {
+        List<PastBackup> all = history.backups();
+        return all.subList(all.indexOf(backup) + 1, all.size());
+    }
+
+    private static String subject(PastBackup backup) {
+        return "Backup " + backup.id().clientId();
+    }
+
+    private static String name(PastBackup backup) {
+        return "backup " + backup.id().clientId();
+    }
+
+    static String tables(List<TableName> tables) {
+        return (tables.size() == 1 ? "table " : "tables ") + Wording.names(tables, Wording.MAX_NAMES);
+    }
+}

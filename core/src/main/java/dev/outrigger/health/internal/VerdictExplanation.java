@@ -1,0 +1,290 @@
+package dev.outrigger.health.internal;
+
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.Lifecycle;
+import dev.outrigger.shard.ShardCounts;
+import dev.outrigger.text.Sentences;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Tells operators why a node is not ready or not healthy, and what to do. Created on demand, since most reports are never read. Immutable.
+ *
+ * @param message what is wrong; empty if nothing is known
+ * @param action what to do, if there is something
+ * @param link a page with more about it, if the host has given one
+ */
+public record VerdictExplanation(String message, Optional<String> action, Optional<URI> link) {
+
+    static final String PAUSE = "pause:";
+    static final String QUICK_SHARD = "quick_shard";
+    static final String MEMBER_NOT_UP = "member_not_up";
+
+    private static final String CHECK = "check:";
+    private static final String GATE = "gate:";
+    private static final String SHARDS = "shards";
+
+    private VerdictExplanation(String message, BuiltInReason reason) {
+        this(message, Optional.of(reason.action()), Optional.empty());
+    }
+
+    /** Explains one of the {@linkplain HealthReport#reasons() reasons} or {@linkplain HealthReport#trafficReasons() traffic reasons} of a report, or {@code monitor_stalled}. */
+    public static VerdictExplanation of(HealthReport report, String reason) {
+        for (CheckReport check : report.checks()) {
+            Pauses.Job job = check.excusedBy().orElse(null);
+            if (job != null && reason.equals(PAUSE + job.id())) {
+                return new VerdictExplanation(job.label() + " has paused the host", BuiltInReason.PAUSE);
+            }
+        }
+        Optional<VerdictExplanation> named = reason.startsWith(CHECK)
+                ? report.check(reason.substring(CHECK.length())).map(VerdictExplanation::of)
+                : report.gates().stream()
+                        .filter(gate -> reason.equals(GATE + gate.name()))
+                        .findFirst()
+                        .map(VerdictExplanation::of);
+        return named.orElseGet(() -> switch (reason) {
+            case "starting" -> new VerdictExplanation("the node has not started yet", BuiltInReason.STARTING);
+            case "draining" ->
+                new VerdictExplanation("the node is shutting down or leaving its cluster", BuiltInReason.DRAINING);
+            case "monitor_stalled" ->
+                new VerdictExplanation("the health checks have stopped running", BuiltInReason.MONITOR_STALLED);
+            case SHARDS -> of(report.shards());
+            case QUICK_SHARD ->
+                ofShards(
+                        "shard " + report.shards().atFault().quick() + " is unavailable, and it decides /health/quick",
+                        BuiltInReason.QUICK_SHARD,
+                        report.shards());
+            case MEMBER_NOT_UP ->
+                new VerdictExplanation("the cluster does not report this node as up", BuiltInReason.MEMBER_NOT_UP);
+            default -> new VerdictExplanation("", Optional.empty(), Optional.empty());
+        });
+    }
+
+    /** Explains the status of a check that is not healthy. An action of the host has priority, unless a pause excuses the check. */
+    public static VerdictExplanation of(CheckReport check) {
+        if (check.excusedBy()
+                .isPresent()) { // The usual advice for a liveness check is a restart, which would end the job.
+            return new VerdictExplanation(
+                    Sentences.join(
+                            describe(check),
+                            "The check " + excuse(check.excusedBy().get())),
+                    BuiltInReason.PAUSE);
+        }
+        Optional<HealthResult> result = check.last().map(CheckOutcome::result);
+        return switch (check.status()) {
+            case STALE ->
+                new VerdictExplanation(
+                        "The check has not run for too long, so its last result does not count.", BuiltInReason.STALE);
+            case HUNG ->
+                new VerdictExplanation(
+                        describe(check),
+                        result.flatMap(HealthResult::action).or(() -> Optional.of(BuiltInReason.HUNG.action())),
+                        Optional.empty());
+            case UNKNOWN, HEALTHY, DEGRADED, UNHEALTHY ->
+                new VerdictExplanation(
+                        describe(check),
+                        result.flatMap(HealthResult::action)
+                                .or(() ->
+                                        check.last().flatMap(CheckOutcome::code).map(VerdictExplanation::action))
+                                .or(() -> action(check.status())),
+                        result.flatMap(HealthResult::link));
+        };
+    }
+
+    /** Says why a failing liveness check does not count. The caller puts the subject before it. */
+    static String excuse(Pauses.Job job) {
+        return "does not fail liveness for now, since " + job.label() + " has paused the host";
+    }
+
+    /** Describes the last result of a check, and what is missing if it has not decided the status yet. */
+    private static String describe(CheckReport check) {
+        if (check.last().isEmpty()) {
+            return "no result yet";
+        }
+        CheckOutcome last = check.last().get();
+        String message = last.result()
+                .message()
+                .filter(text -> !text.isBlank())
+                .orElse(check.status().label());
+        if (check.status().isPassing() || (check.status().isFailing() && !last.isPassing())) {
+            return message;
+        }
+        return last.isPassing()
+                ? "The check passes now, but counts only after "
+                        + check.options().rise() + " passes in a row."
+                : Sentences.join(
+                        "The check fails now, but counts only after "
+                                + check.options().fall() + " failures in a row",
+                        message);
+    }
+
+    private static Optional<String> action(CheckStatus status) {
+        return status == CheckStatus.UNKNOWN ? Optional.of(BuiltInReason.UNKNOWN.action()) : Optional.empty();
+    }
+
+    private static String action(FailureCode code) {
+        return switch (code) {
+            case ERROR -> BuiltInReason.ERROR.action();
+            case TIMEOUT -> BuiltInReason.TIMEOUT.action();
+        };
+    }
+
+    private static VerdictExplanation of(GateReport gate) {
+        if (gate.isMaintenance()) {
+            return new VerdictExplanation(describe(gate), BuiltInReason.MAINTENANCE);
+        }
+        for (BuiltInReason reason : List.of(BuiltInReason.CLOSED_TABLES, BuiltInReason.RESTORE_WAIT)) {
+            if (reason.label().equals(GATE + gate.libraryName().orElse(""))) {
+                return new VerdictExplanation(describe(gate), reason);
+            }
+        }
+        boolean restoring = BuiltInReason.RESTORING.label().equals(GATE + gate.name());
+        return new VerdictExplanation(describe(gate), restoring ? BuiltInReason.RESTORING : BuiltInReason.GATE);
+    }
+
+    private static VerdictExplanation of(ShardReport shards) {
+        return ofShards(describe(shards), cause(shards), shards);
+    }
+
+    private static VerdictExplanation ofShards(String message, BuiltInReason cause, ShardReport shards) {
+        String action = shards.singleNode() ? cause.singleNodeAction() : cause.action();
+        return new VerdictExplanation(message, Optional.of(action), Optional.empty());
+    }
+
+    /** Only {@link BuiltInReason#SHARDS} advises a restore, so it is for shards that are known not to be open. */
+    private static BuiltInReason cause(ShardReport shards) {
+        if (shards.counts().isEmpty()) {
+            return shards.fault().isPresent() ? BuiltInReason.SHARD_PROVIDER : BuiltInReason.STARTING;
+        }
+        ShardCounts counts = shards.counts().get();
+        if (shards.expired() || (shards.fault().isPresent() && counts.allHealthy())) {
+            return BuiltInReason.SHARD_PROVIDER;
+        }
+        if (counts.unavailable() > 0) {
+            return BuiltInReason.SHARDS_UNAVAILABLE;
+        }
+        return counts.allHealthy() ? BuiltInReason.SHARDS : BuiltInReason.SHARDS_DEGRADED;
+    }
+
+    /** Returns the message, the action and the link as one text: {@code read-only. Repair the disk. See https://…}. */
+    public String text() {
+        String text = action.map(value -> append(message, ". ", value)).orElse(message);
+        return link.map(value -> append(text, ". ", "See " + value)).orElse(text);
+    }
+
+    /** A sentence needs no separator after its end. */
+    private static String append(String text, String separator, String next) {
+        boolean hasEnd = text.endsWith(".") || text.endsWith("!") || text.endsWith("?");
+        return text + (hasEnd ? " " : separator) + next;
+    }
+
+    private String firstSentence() {
+        int end = message.indexOf(". ");
+        return end < 0 ? message : message.substring(0, end + 1);
+    }
+
+    private static String describe(GateReport gate) {
+        return gate.progress()
+                .map(StartupProgress::phase)
+                .or(() -> Optional.of(gate.reason()))
+                .filter(text -> !text.isBlank())
+                .orElse("closed");
+    }
+
+    /** Describes the shards if they are not healthy, or do not allow the node to be ready. */
+    private static String describe(ShardReport shards) {
+        Optional<String> fault = shards.fault().map(found -> "the shard provider fails: " + found.message());
+        if (shards.counts().isEmpty()) {
+            return fault.orElse("the shard provider has not answered yet");
+        }
+        if (shards.expired()) {
+            return "the shard states are too old"
+                    + fault.map(text -> "; " + text).orElse("");
+        }
+        ShardCounts counts = shards.counts().get();
+        if (fault.isPresent() && counts.allHealthy()) {
+            return fault.get();
+        }
+        if (counts.active() == 0) {
+            return "no shard is open on this node";
+        }
+        return Stream.of(
+                        count(counts.unavailable(), counts, "unavailable"),
+                        count(counts.degraded(), counts, "degraded"),
+                        count(counts.leaderless(), counts, "without a leader"))
+                .flatMap(Optional::stream)
+                .reduce((all, next) -> all + ", " + next)
+                .map(numbers -> numbers + ". " + name(shards.atFault().first(), counts))
+                .orElse("too few are open on this node: " + counts.active() + " of " + counts.total());
+    }
+
+    /** Names the first shards in the worst state: {@code Shards 0, 17, 40 and 2 more are unavailable.} */
+    private static String name(List<String> first, ShardCounts counts) {
+        if (counts.unavailable() > 0) {
+            return name(first, counts.unavailable(), "unavailable");
+        }
+        return counts.degraded() > 0
+                ? name(first, counts.degraded(), "degraded")
+                : name(first, counts.leaderless(), "without a leader");
+    }
+
+    private static String name(List<String> first, int number, String state) {
+        List<String> names = new ArrayList<>(first);
+        String last = number > names.size() ? (number - names.size()) + " more" : names.remove(number - 1);
+        return (number == 1
+                        ? "Shard " + last + " is "
+                        : "Shards " + String.join(", ", names) + " and " + last + " are ")
+                + state + ".";
+    }
+
+    private static Optional<String> count(int number, ShardCounts counts, String state) {
+        return number == 0 ? Optional.empty() : Optional.of(number + " of " + counts.active() + " here " + state);
+    }
+
+    /**
+     * Describes why a node is not ready: {@code check:disk: read-only; gate:recovery: reading the log}.
+     *
+     * @param forLog whether the text is for the log, where each check has a line of its own
+     */
+    static String notReady(HealthReport report, boolean forLog) {
+        return join(report, report.reasons().stream(), forLog);
+    }
+
+    /** Describes why {@code /health/quick} answers 503, in the format of {@link #notReady}. It is brief, because each cause is also shown as a problem. */
+    public static String refusesTraffic(HealthReport report) {
+        return report.trafficReasons().stream()
+                .map(reason -> reason + ": " + of(report, reason).firstSentence())
+                .reduce((all, next) -> append(all, "; ", next))
+                .orElse("");
+    }
+
+    /** Describes why a node is not healthy, in the format of {@link #notReady}. */
+    static String notHealthy(HealthReport report, boolean forLog) {
+        List<CheckReport> fatal =
+                report.checks().stream().filter(CheckReport::failsLiveness).toList();
+        if (!fatal.isEmpty()) {
+            return join(report, fatal.stream().map(check -> CHECK + check.name()), forLog);
+        }
+        Stream<String> checks =
+                report.checks().stream().filter(CheckReport::degrades).map(check -> CHECK + check.name());
+        return join(
+                report, Stream.concat(checks, report.shards().degrades() ? Stream.of(SHARDS) : Stream.empty()), forLog);
+    }
+
+    /** Joins the explanations. The log gets only the first sentence of a check, whose own line has the rest, and no actions during a drain. */
+    private static String join(HealthReport report, Stream<String> reasons, boolean forLog) {
+        return reasons.map(reason -> {
+                    VerdictExplanation explanation = of(report, reason);
+                    if (forLog && reason.startsWith(CHECK)) {
+                        return reason + ": " + explanation.firstSentence();
+                    }
+                    boolean withAction = forLog && report.lifecycle() != Lifecycle.DRAINING;
+                    return reason + ": " + (withAction ? explanation.text() : explanation.message());
+                })
+                .reduce((all, next) -> append(all, "; ", next))
+                .orElse("");
+    }
+}

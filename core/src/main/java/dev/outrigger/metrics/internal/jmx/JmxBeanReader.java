@@ -1,0 +1,254 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.jmx.JmxFamilies.Sample;
+import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.NameFilter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.Attribute;
+import javax.management.AttributeNotFoundException;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.JMX;
+import javax.management.MBeanAttributeInfo;
+import javax.management.MBeanInfo;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import javax.management.ReflectionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one MBean, and remembers from scrape to scrape which of its attributes may hold numbers.
+ *
+ * <p>Only {@link #read} runs code of the host. One call of it must happen before the next; the other methods are for any thread. Two
+ * instances share nothing.
+ */
+public final class JmxBeanReader {
+
+    /** Some hosts add attributes to an MBean that is there already. */
+    static final int SCRAPES_UNTIL_REFRESH = 4;
+
+    /** An MBean that declares its attributes as fixed can only be replaced by another one of the same name. */
+    static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
+
+    private final ObjectName name;
+    private final JmxNames names;
+    private final JmxSelection selection;
+    private volatile Kind kind;
+
+    /** The attributes that may hold numbers. */
+    private volatile String[] attributes = {};
+
+    /** Those that are asked for in one call. The others threw: that call would hide why, and run their getters a second time. */
+    private String[] together = {};
+
+    /** The same as {@link #attributes}, if the host has excluded some. */
+    private Set<String> wanted = Set.of();
+
+    /** Some MBeans return attributes that they do not declare. */
+    private volatile boolean returnsOthers;
+
+    private final AtomicInteger scrapesLeft = new AtomicInteger();
+
+    /** Creates the memory of an MBean that was not read yet. */
+    public JmxBeanReader(ObjectName name, JmxSelection selection) {
+        this.selection = selection;
+        this.name = name;
+        this.names = new JmxNames(name);
+        this.kind = new Kind(name.getDomain(), name.getKeyProperty("type"), null);
+    }
+
+    /** What came of reading an MBean. Immutable, and without its values. */
+    public static final class Numbers {
+
+        final ObjectName bean;
+        final List<Sample> samples;
+
+        /** What is left out and why, named after the MBean or after it and an attribute. */
+        final List<FailedFamily> losses;
+
+        Numbers(ObjectName bean, List<Sample> samples, List<FailedFamily> losses) {
+            this.bean = bean;
+            this.samples = samples;
+            this.losses = losses;
+        }
+    }
+
+    record Kind(
+            String domain, @Nullable String type, @Nullable String className) {}
+
+    public ObjectName name() {
+        return name;
+    }
+
+    /** What all series of this MBean begin with; two MBeans must not have the same, or one would repeat the other's series. */
+    public String identity() {
+        return names.identity();
+    }
+
+    /** Returns a value that is equal for MBeans that probably share a lock. It changes when the first read finds the class. */
+    public Object kind() {
+        return kind;
+    }
+
+    /**
+     * Tells whether a scrape with this filter must read the MBean. A scrape that skips an MBean of a requested domain counts towards
+     * the next look at its attributes, so that a new one is found.
+     */
+    boolean isSelectedBy(NameFilter filter) {
+        if (filter.names().isEmpty()) {
+            return true;
+        }
+        List<String> requested = names.withoutDomain(filter.names());
+        return !requested.isEmpty()
+                && (returnsOthers || JmxNames.mayGive(attributes, requested) || scrapesLeft.getAndDecrement() <= 0);
+    }
+
+    /** Returns the result for an MBean that gave no numbers at all. */
+    public Numbers failed(Throwable cause) {
+        return new Numbers(name, List.of(), List.of(new FailedFamily(name.toString(), cause)));
+    }
+
+    /** Reads and converts all attributes that may hold numbers. Takes as long as the MBean does, and does not throw. */
+    public Numbers read(MBeanServer server) {
+        try {
+            return readAttributes(server);
+        } catch (InstanceNotFoundException e) {
+            scrapesLeft.set(0);
+            return new Numbers(name, List.of(), List.of()); // It was unregistered a moment ago.
+        } catch (Throwable e) { // An MBean is anybody's code, and any error of it is to cost its own numbers only.
+            return failed(e);
+        }
+    }
+
+    private Numbers readAttributes(MBeanServer server) throws JMException {
+        boolean refreshed = scrapesLeft.getAndDecrement() <= 0;
+        if (refreshed) {
+            refresh(server);
+        }
+        List<Attribute> values = new ArrayList<>(attributes.length);
+        Throwable fault = readTogether(server, values);
+        if (!wanted.isEmpty()) { // Some MBeans return all attributes, whatever they are asked for.
+            values.removeIf(value -> !wanted.contains(value.getName()));
+        }
+        JmxValues numbers = new JmxValues(name, names);
+        int absent = 0;
+        for (String attribute : missing(values)) {
+            try {
+                values.add(new Attribute(attribute, server.getAttribute(name, attribute)));
+            } catch (InstanceNotFoundException e) {
+                throw e;
+            } catch (JMException | RuntimeException e) {
+                List<String> others = new ArrayList<>(Arrays.asList(together));
+                if (others.remove(attribute) && e instanceof AttributeNotFoundException && !refreshed) {
+                    scrapesLeft.set(0); // It has other attributes by now.
+                    return readAttributes(server);
+                }
+                together = others.toArray(new String[0]);
+                absent++;
+                if (e instanceof SecurityException) { // Of the server. If it refuses all attributes, that is one loss.
+                    fault = e;
+                }
+                if (!meansNoValue(e)) {
+                    numbers.lose(attribute, e);
+                }
+            }
+        }
+        if (fault != null && values.stream().allMatch(value -> value.getValue() == null)) {
+            return failed(fault);
+        }
+        returnsOthers = values.size() + absent > attributes.length;
+        values.forEach(numbers::add);
+        return numbers.end();
+    }
+
+    /**
+     * A getter of a primitive type cannot return null. The JDK's memory pools say that they have no thresholds with the first
+     * exception. Tomcat's socket options that nobody has set throw the second, when their field is unboxed. The third
+     * comes from an attribute that Tomcat still declares after it has removed the getter.
+     */
+    private static boolean meansNoValue(Exception failure) {
+        return failure.getCause() instanceof UnsupportedOperationException
+                || failure.getCause() instanceof NullPointerException
+                || (failure instanceof ReflectionException && failure.getCause() instanceof NoSuchMethodException);
+    }
+
+    private void refresh(MBeanServer server) throws JMException {
+        MBeanInfo info = server.getMBeanInfo(name);
+        kind = new Kind(kind.domain, kind.type, info.getClassName());
+        ClassLoader loader = classLoader(server);
+        Set<String> numeric = new LinkedHashSet<>();
+        for (MBeanAttributeInfo attribute : info.getAttributes()) {
+            if (attribute != null && isWanted(attribute) && JmxValues.mayHoldNumbers(attribute.getType(), loader)) {
+                numeric.add(attribute.getName());
+            }
+        }
+        attributes = numeric.toArray(new String[0]);
+        together = attributes;
+        wanted = selection.excludesAttributesOf(name) ? numeric : Set.of();
+        boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
+        scrapesLeft.set((fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1);
+    }
+
+    /** The loader only spares reads of attributes without numbers. Any loader knows the most common such types, those of the JDK. */
+    private @Nullable ClassLoader classLoader(MBeanServer server) throws InstanceNotFoundException {
+        try {
+            ClassLoader loader = server.getClassLoaderFor(name);
+            // To look a class up without a loader takes a permission too.
+            return loader == null ? JmxBeanReader.class.getClassLoader() : loader;
+        } catch (SecurityException e) {
+            return JmxBeanReader.class.getClassLoader();
+        }
+    }
+
+    /** The ids of threads measure nothing. Nor do the lists of the flight recorder, and to read them starts it. */
+    private boolean isWanted(MBeanAttributeInfo attribute) {
+        return attribute.isReadable()
+                && attribute.getName() != null
+                && !selection.excludes(name, attribute.getName())
+                && !kind.domain.equals("jdk.management.jfr")
+                && !(kind.domain.equals("java.lang") && attribute.getName().equals("AllThreadIds"));
+    }
+
+    /** Adds the attributes that one call returns. Returns what was wrong with the call, if anything. */
+    private @Nullable Throwable readTogether(MBeanServer server, List<Attribute> values)
+            throws InstanceNotFoundException {
+        if (together.length == 0) {
+            return null;
+        }
+        try {
+            List<?> all = server.getAttributes(name, together.clone());
+            for (Object each : all == null ? List.of() : all) {
+                if (each instanceof Attribute attribute) {
+                    values.add(attribute);
+                }
+            }
+            return all != null && all.size() == values.size()
+                    ? null
+                    : new IllegalStateException(
+                            "The MBean's getAttributes returns no list of Attribute objects. Exclude the MBean.");
+        } catch (InstanceNotFoundException e) {
+            throw e;
+        } catch (JMException | RuntimeException e) {
+            return e;
+        }
+    }
+
+    private List<String> missing(List<Attribute> values) {
+        boolean complete = values.size() == attributes.length;
+        for (int i = 0; complete && i < attributes.length; i++) {
+            complete = attributes[i].equals(values.get(i).getName());
+        }
+        if (complete) {
+            return List.of();
+        }
+        Set<String> present = new HashSet<>();
+        values.forEach(value -> present.add(value.getName()));
+        return Arrays.stream(attributes).filter(each -> !present.contains(each)).toList();
+    }
+}

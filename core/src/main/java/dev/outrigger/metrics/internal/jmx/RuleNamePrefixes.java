@@ -1,0 +1,54 @@
+package dev.outrigger.metrics.internal.jmx;
+
+import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.metrics.internal.rules.RuleSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * Tells from the literal starts of the rules' names whether they could give a name that a scraper has requested. It
+ * compares only letters and digits, so it can err only towards yes. Immutable.
+ */
+final class RuleNamePrefixes {
+
+    private static final Pattern IGNORED = Pattern.compile("[^a-zA-Z0-9]+|total$");
+    private static final Pattern FIRST_GROUP = Pattern.compile("\\$");
+
+    private final NameFilter filter;
+    private final List<String> requested;
+    private final boolean byNamedRule;
+    private final boolean hasDefaultNames;
+
+    RuleNamePrefixes(RuleSet rules, NameFilter filter) {
+        this.filter = filter;
+        this.requested = filter.names().stream().map(RuleNamePrefixes::letters).toList();
+        this.byNamedRule = rules.rules().stream()
+                .map(rule -> rule.fields().name())
+                .filter(Objects::nonNull)
+                .anyMatch(template -> fits(FIRST_GROUP.split(template, 2)[0]));
+        this.hasDefaultNames =
+                rules.rules().stream().anyMatch(rule -> rule.fields().name() == null);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // It is asked for each MBean of a scrape.
+    boolean isFor(NameFilter other) {
+        return filter == other;
+    }
+
+    /** Returns whether an MBean of this domain could give a requested name. */
+    boolean includeRequested(String domain) {
+        return byNamedRule || (hasDefaultNames && fits(domain));
+    }
+
+    /** A name can be shorter than its start, since endings such as {@code _info} are removed. */
+    private boolean fits(String start) {
+        String letters = letters(start);
+        return requested.stream().anyMatch(name -> name.startsWith(letters) || letters.startsWith(name));
+    }
+
+    private static String letters(String name) {
+        return IGNORED.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,19 @@
+package dev.outrigger.metrics.internal.rules;
+
+import java.util.List;
+import java.util.Map;
+import javax.management.ObjectName;
+
+/** Labels and constant values for the MBeans of a domain that have some keys. */
+public record BeanCustomizer(
+        String domain, Map<String, String> properties, List<String> attributesAsLabels, List<Extra> extraMetrics) {
+
+    /** A constant that passes through the rules as an attribute. */
+    public record Extra(String name, Object value, String description) {}
+
+    boolean fits(ObjectName bean) {
+        return bean.getDomain().equals(domain)
+                && properties.entrySet().stream()
+                        .allMatch(key -> key.getValue().equals(bean.getKeyProperty(key.getKey())));
+    }
+}

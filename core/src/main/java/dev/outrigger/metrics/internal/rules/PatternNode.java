@@ -1,0 +1,194 @@
+package dev.outrigger.metrics.internal.rules;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/** A part of an {@link PatternAnalysis}. It may reach more positions than the regular expression does, but never fewer. */
+sealed interface PatternNode {
+
+    /** Returns the positions at which this part can end if it begins at one of the given ones. Changes neither set. */
+    BitSet after(BitSet from, PatternScan walk);
+
+    /** Returns this part for the end of a pattern, where nothing can make it give characters back. */
+    default PatternNode asLast() {
+        return this;
+    }
+
+    /** Characters that stand for themselves. */
+    record Literal(String text) implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            BitSet to = walk.newPositions();
+            int ending = NumberText.startOfEnding(text);
+            for (int p = from.nextSetBit(0); p >= 0; p = from.nextSetBit(p + 1)) {
+                int known = Math.max(0, walk.end - p);
+                if (known >= text.length()) {
+                    if (walk.text.startsWith(text, p)) {
+                        to.set(p + text.length());
+                    }
+                } else if (known >= ending && (known == 0 || walk.text.regionMatches(p, text, 0, known))) {
+                    to.set(walk.inNumber);
+                }
+            }
+            return to;
+        }
+    }
+
+    /**
+     * One character of a class. Every character beyond ASCII counts as a member.
+     *
+     * @param ascii the members among the first 128 characters
+     */
+    record OneOf(BitSet ascii, boolean hasSomeOfNumbers, boolean hasAllOfNumbers) implements PatternNode {
+
+        static OneOf of(BitSet ascii) {
+            long members = NumberText.CHARACTERS.chars().filter(ascii::get).count();
+            return new OneOf(ascii, members > 0, members == NumberText.CHARACTERS.length());
+        }
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            BitSet to = walk.newPositions();
+            for (int p = from.nextSetBit(0); p >= 0; p = from.nextSetBit(p + 1)) {
+                if (p >= walk.end) {
+                    if (hasSomeOfNumbers) {
+                        to.set(walk.inNumber);
+                    }
+                } else if (has(walk.text.charAt(p))) {
+                    to.set(p + 1, p + 1 + Character.charCount(walk.text.codePointAt(p)));
+                }
+            }
+            return to;
+        }
+
+        boolean has(char c) {
+            return c >= 128 || ascii.get(c);
+        }
+    }
+
+    /**
+     * One or more characters of a class.
+     *
+     * @param takesAll whether it is greedy and has no upper limit
+     */
+    record Run(OneOf member, boolean takesAll, boolean last) implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            BitSet to = walk.newPositions();
+            int p = from.nextSetBit(0);
+            while (p >= 0 && p <= walk.end) {
+                int stop = p;
+                while (stop < walk.end && member.has(walk.text.charAt(stop))) {
+                    stop++;
+                }
+                to.set(p + 1, stop + 1);
+                if (stop == walk.end && member.hasSomeOfNumbers()) {
+                    to.set(last && takesAll && member.hasAllOfNumbers() ? walk.afterNumber : walk.inNumber);
+                }
+                p = from.nextSetBit(stop + 1);
+            }
+            if (from.get(walk.inNumber) && member.hasSomeOfNumbers()) {
+                to.set(walk.inNumber);
+            }
+            return to;
+        }
+
+        @Override
+        public PatternNode asLast() {
+            return new Run(member, takesAll, true);
+        }
+    }
+
+    /** One or more times the body. */
+    record Loop(PatternNode body) implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            BitSet to = walk.newPositions();
+            BitSet fresh = from;
+            while (!fresh.isEmpty()) {
+                BitSet next = walk.newPositions();
+                next.or(body.after(fresh, walk));
+                next.andNot(to);
+                to.or(next);
+                fresh = next;
+            }
+            return to;
+        }
+    }
+
+    /** Parts that follow each other. */
+    record Sequence(List<PatternNode> parts) implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            BitSet to = from;
+            for (int i = 0; i < parts.size() && !to.isEmpty(); i++) {
+                to = parts.get(i).after(to, walk);
+            }
+            return to;
+        }
+
+        @Override
+        public PatternNode asLast() {
+            if (parts.isEmpty()) {
+                return this;
+            }
+            List<PatternNode> changed = new ArrayList<>(parts);
+            changed.add(changed.remove(parts.size() - 1).asLast());
+            return new Sequence(changed);
+        }
+    }
+
+    /** Alternatives. */
+    record Choice(List<PatternNode> branches) implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            BitSet to = walk.newPositions();
+            branches.forEach(branch -> to.or(branch.after(from, walk)));
+            return to;
+        }
+
+        @Override
+        public PatternNode asLast() {
+            return new Choice(branches.stream().map(PatternNode::asLast).toList());
+        }
+    }
+
+    /** The start of the text. */
+    record Start() implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            return from.get(0, 1);
+        }
+    }
+
+    /** A condition on what follows. It counts as true, but the walk notes if the number can change it. */
+    record Peek(PatternNode body) implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            if (body.after(from.get(0, walk.inNumber), walk).get(walk.inNumber)) {
+                walk.peeked = true;
+            }
+            return from;
+        }
+    }
+
+    /**
+     * A condition that the number cannot change for a position before it, such as {@code $} or a lookbehind. It counts
+     * as true.
+     */
+    record Condition() implements PatternNode {
+
+        @Override
+        public BitSet after(BitSet from, PatternScan walk) {
+            return from;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.outrigger.ops.scrape;
+
+import dev.outrigger.metrics.internal.MetricsSnapshot;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Limits the memory of scrapers that read slowly. Each response needs the snapshot of its collection until it is sent. If there are
+ * more than four snapshots, the responses with the oldest one are aborted.
+ *
+ * <p>Thread-safe.
+ */
+final class ScrapeMemoryLimit {
+
+    /** Prometheus servers read in milliseconds what was collected at the same time, so two snapshots are rare. */
+    static final int MAX_SNAPSHOTS = 4;
+
+    /** An exposition is small up to this length: then it is sent faster if it is complete before. */
+    private static final int SMALL_BYTES = 1024 * 1024;
+
+    private volatile boolean latestSmall = true;
+
+    private final Map<MetricsSnapshot, Set<ExpositionBody>> bodies = new LinkedHashMap<>();
+
+    final MemoryWarning memory;
+
+    ScrapeMemoryLimit(MemoryWarning memory) {
+        this.memory = memory;
+    }
+
+    /** Returns whether the latest exposition was small, so that the next one probably is. */
+    boolean isLatestSmall() {
+        return latestSmall;
+    }
+
+    /** Records the length of an exposition so far. */
+    void written(long bytes, boolean ended) {
+        if (bytes > SMALL_BYTES) {
+            latestSmall = false;
+        } else if (ended) {
+            latestSmall = true;
+        }
+        if (ended) {
+            memory.scrapeCompleted();
+        }
+    }
+
+    synchronized void add(MetricsSnapshot snapshot, ExpositionBody body) {
+        bodies.computeIfAbsent(snapshot, s -> new HashSet<>()).add(body);
+        if (bodies.size() > MAX_SNAPSHOTS) {
+            Iterator<Set<ExpositionBody>> oldestFirst = bodies.values().iterator();
+            oldestFirst.next().forEach(ExpositionBody::abort);
+            oldestFirst.remove();
+        }
+    }
+
+    synchronized void remove(ExpositionBody body) {
+        bodies.values().removeIf(sameSnapshot -> sameSnapshot.remove(body) && sameSnapshot.isEmpty());
+    }
+}
