@@ -38,7 +38,7 @@ record BackupKeys(
         return recipients().encrypt() || privateKeys.isPresent();
     }
 
-    /** Returns the check of a node that encrypts or decrypts. */
+    /** Returns the health check of the keys; empty if the node neither encrypts nor decrypts. */
     Optional<KeysCheck> healthCheck() {
         return needJagged() ? Optional.of(new KeysCheck(typedRecipients, privateKeys)) : Optional.empty();
     }
@@ -57,7 +57,7 @@ record BackupKeys(
     }
 
     /**
-     * Tries the keys, and logs what the node can do with them.
+     * Validates the keys, and logs what the node can do with them.
      *
      * @throws IllegalArgumentException if a key is malformed, or they do not fit together or to the policies
      */

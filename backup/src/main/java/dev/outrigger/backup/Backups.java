@@ -133,7 +133,7 @@ public final class Backups implements Extension, AutoCloseable {
     /** Whether interrupted jobs are recovered and new jobs are accepted. */
     private volatile boolean started;
 
-    /** Whether the jobs that nobody requests are recorded. */
+    /** Whether the startup cleanups and the scheduled jobs have been recorded. */
     private volatile boolean scheduled;
 
     /** The names that checks and routes have in the sidecar, once it starts. */
@@ -264,7 +264,7 @@ public final class Backups implements Extension, AutoCloseable {
         queue.addType(BackupScheduler.TYPE, options, scheduler);
     }
 
-    /** Recipients that are wanted count more than the permission to write in clear, as they do if they apply. */
+    /** Returns the guard against unencrypted backups. Recipients in the sidecar's settings override {@code clearAllowed}, even if unused. */
     private Optional<ClearTextGuard> guard(boolean clearAllowed) {
         Optional<String> refusal = policies.safeguards().active().clearRefusal();
         return clearAllowed && refusal.isEmpty()
@@ -341,7 +341,7 @@ public final class Backups implements Extension, AutoCloseable {
         LibraryContext.watchIn(sidecar, queue.pauses());
         Runnable addThread = () -> sidecar.lane().addSpareThread();
         services.repositories().checks().relieve(addThread, () -> sidecar.lane().removeSpareThread());
-        // Not in a start hook: requests and the hooks of the host may come before that.
+        // This cannot wait for a start hook, because requests and the host's own hooks may run earlier.
         compareSettings(LibraryContext.backupSettingsOf(sidecar));
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, jobs, sidecar));
@@ -369,7 +369,7 @@ public final class Backups implements Extension, AutoCloseable {
         sidecarWait.end();
     }
 
-    /** Failures come last, since they are whole sentences. */
+    /** Returns the status line about backups. Failures come last, since they are whole sentences. */
     private String backupLine() {
         boolean restored = services.toolRestores().learnedAt().isPresent();
         String summary = services.metrics().lastBackup(services.backup().writer(), restored)
@@ -379,7 +379,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .orElse(summary);
     }
 
-    /** A cleanup records them, and that of the start may have run before the sidecar's settings were known. */
+    /** Submits cleanups, which record the {@code keep} settings. The startup cleanups may have run before the sidecar's settings were known. */
     private void recordKeepSettings() {
         try {
             policies.locations().forEach(maintenance::submitCleanupOnce);
@@ -434,7 +434,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     /**
-     * Records the cleanups of the start and the scheduled jobs. While the state directory is full, the node starts without them.
+     * Records the startup cleanups and the scheduled jobs. While the state directory is full, the node starts without them.
      * The check of that directory calls this again when it has space.
      */
     private void schedule() {
@@ -458,7 +458,7 @@ public final class Backups implements Extension, AutoCloseable {
         } catch (IOException e) {
             LOG.debug("What the backup tool has restored cannot be recorded yet", e);
         }
-        // A host that starts the jobs may wait for readiness first, which then needs the search.
+        // A host that starts the jobs may wait for readiness first. With waitForRestore, that needs the search.
         if (started || !startedByHost || restoreWait.isPresent()) {
             search.startIfDue();
         }

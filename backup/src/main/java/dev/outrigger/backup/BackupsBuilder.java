@@ -100,7 +100,7 @@ public final class BackupsBuilder {
     private boolean unconditionalAllowed;
     Throttle throttle = Throttle.NONE;
     OptionalLong bytesPerSecond = OptionalLong.empty();
-    /** A single core is no reason to send one request at a time, so only a setting lowers this. */
+    /** Only {@code parallelShards(1)} lowers this limit. A machine with a single core can still send requests in parallel. */
     int maxParallelRequests = Integer.MAX_VALUE;
 
     int parallelShards =
@@ -396,9 +396,7 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /**
-     * Returns the settings of S3 with the switch for stores without conditional writes, whichever builder has got it.
-     */
+    /** Returns the S3 settings. They allow a store without conditional writes if that was set here or in the S3 builder. */
     S3Settings s3InUse() {
         return s3.toBuilder().allowUnconditionalStore(unconditionalAllowed).build();
     }
@@ -553,7 +551,7 @@ public final class BackupsBuilder {
                 keys.recipients().encrypt()));
     }
 
-    /** Returns a clock that nobody can set: leases, deadlines and backoffs depend on it. */
+    /** Returns a monotonic clock, so that a change of the system time does not affect leases, deadlines and backoffs. */
     private InstantSource steadyClock() {
         LongSupplier nanos = nanoTime;
         Instant start = clock.instant();

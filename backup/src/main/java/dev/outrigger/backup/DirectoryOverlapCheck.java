@@ -20,7 +20,7 @@ final class DirectoryOverlapCheck {
 
     private DirectoryOverlapCheck() {}
 
-    /** @throws IllegalArgumentException if the host has declared a table that contains one of them */
+    /** @throws IllegalArgumentException if the host has declared a table that contains the state, backups or a key file */
     static void reserve(BackupsBuilder settings) throws IOException {
         List<Location> locations = new ArrayList<>(settings.roots);
         locations.addAll(settings.policies.locations());

@@ -43,12 +43,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Creates what the jobs of one node share from its settings. */
+/** Creates the services that all jobs of a node share, from the node's settings. */
 final class JobContexts {
 
     private JobContexts() {}
 
-    /** Reads the recorded jobs, so that what they know is known before the first request. */
+    /** Creates the services. Reads the job history, so that metrics and known damage are available before the first request. */
     static JobServices services(
             BackupsBuilder settings,
             ObjectStores stores,
@@ -106,7 +106,7 @@ final class JobContexts {
                 settings.nanoTime);
     }
 
-    /** Returns the location of a job that uses a store. Each restore counts as one, since no two have the same table. */
+    /** Returns the location that a job uses. Each restore counts as a location of its own, since no two restores have the same table. */
     static String locationOf(Task job) {
         return job.type().equals(RestoreTask.TYPE)
                 ? job.payload()
@@ -122,7 +122,7 @@ final class JobContexts {
                 reserved.add(file.directory());
             }
         }
-        // A member gets its data back from the others.
+        // A cluster member does not look for emptied tables, since it gets its data back from the other members.
         return new EmptiedDataDetector(
                 data,
                 settings.placement.isEmpty() ? TableLayout.of(settings.source).filesAtStart() : List.of(),

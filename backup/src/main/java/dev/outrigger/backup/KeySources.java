@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Where the keys of a {@link BackupsBuilder} come from. No file is read before it is sure that nothing replaces it. Used by one thread. */
+/** The sources of the keys of a {@link BackupsBuilder}. Files are read only once no later setting can replace them. Used by one thread. */
 final class KeySources {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -33,7 +33,7 @@ final class KeySources {
     Optional<HostIdentities> identities = Optional.empty();
     private final List<Settings> operator = new ArrayList<>();
 
-    /** A value of the host, or the file that has it. */
+    /** Provides a key that the host has passed in code, or that is in a file. */
     @FunctionalInterface
     interface Source<T> {
 

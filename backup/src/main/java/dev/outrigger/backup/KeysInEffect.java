@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
-/** The keys that a node uses. Tells whether a setting names the same keys, also in another file than the node has read. Immutable. */
+/** The keys that a node uses. Tells whether a setting names the same keys, even if they are in a different file. Immutable. */
 final class KeysInEffect {
 
     private final KeySources sources;
@@ -97,7 +97,7 @@ final class KeysInEffect {
             return containsAll(values, wanted) && containsAll(wanted, values);
         }
 
-        /** Does not read a file that the node has read: it may be a pipe, or be gone. */
+        /** Returns the key of a source. Does not read a file again that the node has already read, since it may be a pipe, or be gone. */
         private T valueOf(Source<T> source) throws IOException {
             if (!(source instanceof InFile<T> stored)) {
                 return source.read();

@@ -70,7 +70,7 @@ final class OperatorPolicy {
         settings.ifSet(Setting.BACKUP_PAUSED, word -> paused = !TypedValues.is(word, "none") && TypedValues.flag(word));
     }
 
-    /** Times and an interval replace each other. */
+    /** Reads {@code backup-every} and {@code backup-at}. Setting one of them clears the other. */
     private void readSchedule(Settings settings) {
         boolean hasInterval = every.read(
                 settings,
@@ -173,7 +173,7 @@ final class OperatorPolicy {
         return count.isSet ? count.value.map(OptionalInt::of).orElse(OptionalInt.empty()) : ofCode;
     }
 
-    /** A 12 that means hours would make a backup every 12 seconds, and these would soon replace all older ones. */
+    /** Parses a duration, which needs a unit. A 12 meant as hours would make a backup every 12 seconds, and soon displace all older backups. */
     private static Duration duration(String text) {
         if (text.strip().matches("\\+?0*[1-9]\\d*")) {
             throw new InvalidValueException("the unit is not clear", "s, m, h or d after the number");
@@ -181,7 +181,10 @@ final class OperatorPolicy {
         return TypedValues.duration(text).orElseThrow(() -> new IllegalArgumentException("no duration"));
     }
 
-    /** Other tools read {@code 30} as days and {@code 6m} as months. As seconds and minutes, they would delete nearly all backups. */
+    /**
+     * Parses an age. Refuses {@code 30} and {@code 6m}, which other tools read as days and months. As seconds and minutes, they would delete nearly
+     * all backups.
+     */
     private static Duration age(String text) {
         if (text.strip().matches("\\+?\\d+ ?m?")) {
             throw new InvalidValueException("the unit is not clear", "hours or days, such as 36h or 180d");

@@ -8,10 +8,10 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The rate of bytes that an operator has set for backups, verifications and test restores. */
+/** The limit in bytes per second that an operator has set for backups, verifications and test restores. */
 final class OperatorRateLimit {
 
-    /** A lower number was meant in another unit, as other tools have it. With it, no backup would ever end. */
+    /** A lower rate was probably meant in a larger unit, as in other tools. No backup would ever finish at such a rate. */
     static final long MIN_BYTES_PER_SECOND = 100_000;
 
     private static final Pattern RATE =
@@ -55,8 +55,8 @@ final class OperatorRateLimit {
             return ofHost;
         }
         Throttle rate = Throttle.bytesPerSecond(bytesPerSecond.getAsLong());
-        // Both count what they permit. So the rate is first asked for no bytes, or waiting for it would use up the
-        // host's budget, which restores need.
+        // Each throttle counts the bytes that it permits. So first wait for the rate with a request for zero bytes.
+        // Otherwise each retry would use up the host's budget, which restores need.
         Throttle whenRateIsFree = bytes -> rate.delay(0);
         return whenRateIsFree.and(ofHost).and(rate);
     }

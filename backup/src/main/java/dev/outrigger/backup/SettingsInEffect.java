@@ -84,13 +84,12 @@ final class SettingsInEffect {
             case BACKUP_AT, BACKUP_EVERY ->
                 isInPolicies(
                         given.sources().stream().map(SettingsInEffect::schedule).toList(), given);
-            // Not a list of cases, since the enum also has the settings of the sidecar, which this module must not
-            // know.
+            // The cases are not listed, since the enum also has the sidecar's settings, unknown to this module.
             default -> isInPolicies(List.of(alone), given);
         };
     }
 
-    /** Times and an interval replace each other, so only both together have a meaning. */
+    /** Extracts {@code backup-at} and {@code backup-every}. Each clears the other, so they must be compared together. */
     private static Settings schedule(Settings source) {
         Map<String, String> values = new HashMap<>();
         for (Setting setting : List.of(Setting.BACKUP_AT, Setting.BACKUP_EVERY)) {
@@ -105,14 +104,14 @@ final class SettingsInEffect {
         return locations;
     }
 
-    /** A host without a policy has nothing but its roots to pass the location to. */
+    /** Tells whether a policy has this location. If the host has no policy, it is enough that the location is a root. */
     private boolean isLocation(Location location) {
         return policies.policies().isEmpty()
                 ? roots.contains(location)
                 : policies.at(location).isPresent();
     }
 
-    /** The variables of AWS count where the code sets nothing. A profile does not, since only the SDK can read it. */
+    /** Returns the effective S3 values. AWS environment variables fill the gaps. An AWS profile does not, since only the SDK can read it. */
     private static List<Optional<String>> meaning(S3Settings settings) {
         return List.of(
                 settings.endpoint()
@@ -154,7 +153,7 @@ final class SettingsInEffect {
                 .orElse(policies.policies().isEmpty() ? List.of(BackupPolicy.at("s3://example")) : policies.policies());
     }
 
-    /** Times and zones have several spellings, such as {@code 02:00} and {@code 0 2 * * *}. */
+    /** Compares two policies by meaning, since times and zones have several spellings, such as {@code 02:00} and {@code 0 2 * * *}. */
     private static boolean meanTheSame(BackupPolicy one, BackupPolicy other) {
         return withoutSpellings(one).equals(withoutSpellings(other))
                 && one.times()

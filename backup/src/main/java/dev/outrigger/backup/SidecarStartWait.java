@@ -20,7 +20,7 @@ final class SidecarStartWait {
 
     private static final Duration IF_INSTALLED = Duration.ofHours(1);
 
-    /** The host may have no sidecar at all. Shorter than any latest delay, so that it leaves out no run. */
+    /** Short, since the host may have no sidecar at all. It is below any {@code latestDelay}, so no scheduled run is skipped. */
     private static final Duration IF_NOT_INSTALLED = Duration.ofSeconds(30);
 
     private static final Set<String> TYPES = Set.of(
@@ -53,7 +53,7 @@ final class SidecarStartWait {
         }
     }
 
-    /** Called when the safeguards follow the settings of the sidecar. */
+    /** Ends the delay. Called once the job restrictions reflect the settings of the sidecar. */
     synchronized void end() {
         ended = true;
         queue.endDelay();

@@ -58,7 +58,7 @@ final class UnusedSettings implements HealthCheck {
     }
 
     private Optional<String> clearRefusal(Map<Setting, String> differing) {
-        // A blank value counts too. It is an empty variable, and does not ask for backups in clear.
+        // A blank value also asks for encryption: it comes from an empty variable, and does not mean "none".
         boolean wanted = !TypedValues.is(differing.getOrDefault(Setting.BACKUP_RECIPIENTS_FILE, "none"), "none");
         return wanted && !inEffect.keys().encrypt()
                 ? Optional.of("This node writes no unencrypted backup, since its sidecar was given"

@@ -8,7 +8,7 @@ import java.util.Set;
 /** The linked files of a table that have changed after its last snapshot. The next snapshot copies them. Safe for use by many threads. */
 final class ChangedLinkedFiles {
 
-    /** By identity, or by name where files have none. Guarded by this. */
+    /** The identities of the files, or their names if the file system has no identities. Guarded by this. */
     private final Set<Object> files = new HashSet<>();
 
     synchronized void add(LiveFile file) {
@@ -27,7 +27,7 @@ final class ChangedLinkedFiles {
         return taken;
     }
 
-    /** Tells whether a file may stay a link in a snapshot that follows a stale one. Copies of such files could take hours. */
+    /** Tells whether a file may still be linked although the last snapshot was stale. Copying all immutable files could take hours. */
     synchronized boolean spares(LiveFile file, boolean isImmutable, Use use) {
         return isImmutable && use.equals(Use.NONE) && !files.contains(keyOf(file));
     }

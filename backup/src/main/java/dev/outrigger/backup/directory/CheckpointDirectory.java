@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <pre>
  *   work/checkpoint/…   what the engine writes
  *   work/…              what it writes beside that, as RocksDB does before it renames its copy
- *   abandoned/…         the former "work", once the backup has given up. A file then has that name
+ *   abandoned/…         the former "work", once the backup has given up. A regular file then blocks the name "work"
  * </pre>
  */
 final class CheckpointDirectory {
@@ -36,7 +36,7 @@ final class CheckpointDirectory {
     private final Path process;
     private volatile boolean isAbandoned;
 
-    /** @param ownBytes the length of the files that have no other name */
+    /** @param ownBytes the total length of the files that have no other hard link */
     record Usage(long files, long ownBytes, boolean hasLinks) {
 
         /** Returns a number that rises with each file and each byte. */
@@ -63,7 +63,7 @@ final class CheckpointDirectory {
         this.process = process;
     }
 
-    /** Opens no file. */
+    /** Counts the files and bytes of the checkpoint, without opening any file. */
     Usage measure() {
         LongSummaryStatistics own = new LongSummaryStatistics();
         LongSummaryStatistics linked = new LongSummaryStatistics();
@@ -81,11 +81,11 @@ final class CheckpointDirectory {
                     .filter(found -> found.names() > 1)
                     .isPresent();
         } catch (IOException e) {
-            return true; // So it is never cut.
+            return true; // A file that may be linked is never truncated.
         }
     }
 
-    /** Takes the path away from an action that still runs, so that it fails when it creates its next file. */
+    /** Moves the directory away from a checkpoint action that still runs, so that the action fails when it creates its next file. */
     synchronized void abandon() {
         isAbandoned = true;
         try {
@@ -101,8 +101,8 @@ final class CheckpointDirectory {
     }
 
     /**
-     * Deletes the files of an abandoned copy. Those that the action has open for writing are cut to a length of zero instead: deleted, they
-     * would grow out of reach.
+     * Deletes the files of an abandoned copy. Those that the action has open for writing are truncated instead, because a deleted file would keep
+     * growing, and its space could no longer be freed.
      *
      * @return how many bytes could not be removed
      */
@@ -111,7 +111,7 @@ final class CheckpointDirectory {
         try {
             Path real = root.toRealPath();
             OpenFiles open = OpenFiles.readDescriptors(process, real);
-            // To cut a file that is mapped would crash the process.
+            // Truncating a memory-mapped file would crash the process.
             boolean mayCut = !OpenFiles.isAnyMapped(process, real);
             DirectorySnapshot.forEachFile(
                     root, (file, found) -> remaining.addAndGet(shrink(file, found, open, mayCut)));
@@ -142,7 +142,7 @@ final class CheckpointDirectory {
         return found.size();
     }
 
-    /** Only logs a failure, which must not hide why the checkpoint has failed. */
+    /** Deletes the directory. A failure is only logged, so that it does not hide why the checkpoint has failed. */
     synchronized void delete() {
         try {
             FileTree.delete(root);

@@ -31,7 +31,7 @@ final class CheckpointFiles {
     private final List<String> warnings = new ArrayList<>();
     private final List<HardLinkFinder.Candidate> linkedFiles = new ArrayList<>();
 
-    /** @param stale of the last snapshot */
+    /** @param stale the linked files that changed after the last snapshot */
     CheckpointFiles(
             DirectoryTablesBuilder settings,
             LiveTable table,
@@ -46,7 +46,7 @@ final class CheckpointFiles {
         this.links = new CheckpointLinks(settings, table, directory, copier, stale);
     }
 
-    /** Makes the copy what a restore will bring back, and safe for the fingerprint to open. */
+    /** Removes the excluded files and replaces unsafe links, so that the fingerprint can open the copy and sees what a restore will. */
     void prepare() throws IOException {
         Listing listing = read();
         for (Path excluded : listing.excludedPaths) {
@@ -75,7 +75,7 @@ final class CheckpointFiles {
         links.secure(linked);
     }
 
-    /** No failure, since an open action may import the files from where the checkpoint has them. */
+    /** Warns of a file that the checkpoint has in another directory. This is no failure, since the open action may import it from there. */
     private void warnOfMoved(String name) {
         warnings.add("The checkpoint of table " + table.name + " has " + quoted(name) + " in another directory."
                 + " After a restore, the engine may not find that file, and start without some or all of its data."
@@ -83,7 +83,7 @@ final class CheckpointFiles {
                 + " that it has within the table.");
     }
 
-    /** Lists the files only now, since a fingerprint that opens the copy with the engine may have changed them. */
+    /** Builds the snapshot. Lists the files again, since a fingerprint that opens the copy with the engine may have changed them. */
     DirectorySnapshot list(Optional<String> fingerprint) throws IOException {
         Listing listing = read();
         List<ShardFile> files = new ArrayList<>();
@@ -98,10 +98,10 @@ final class CheckpointFiles {
         Optional<CheckpointLinks.Link> link = links.find(entry.name(), entry.attributes());
         LiveFile file = link.map(CheckpointLinks.Link::file)
                 .orElseGet(() -> LiveFile.of(entry.name(), entry.attributes(), false));
-        if (file.bytes() == 0) { // It may be a lock file. To open and close it would release the lock.
+        if (file.bytes() == 0) { // It may be a lock file. Opening and closing it would release the lock.
             return new ShardFile(file.name(), 0, InputStream::nullInputStream);
         }
-        // Local variables, so that the files of an open snapshot do not keep this object.
+        // The lambda captures local variables, so that an open snapshot does not keep this object in memory.
         OptionalLong ends = link.isPresent() ? OptionalLong.of(link.get().ends()) : OptionalLong.empty();
         LiveTable owner = table;
         Path copy = directory.copy;
@@ -111,7 +111,7 @@ final class CheckpointFiles {
         return new ShardFile(file.name(), file.bytes(), opener);
     }
 
-    /** A file with two names may also be a copy that the engine has linked. */
+    /** Tells whether a file is a hard link to a live file. The link count cannot tell, since the engine may also link its own copies. */
     private boolean isLive(LiveFile file) {
         Object identity = file.identity();
         return identity != null && live.hasFile(identity);

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The files of a checkpoint that are hard links to live files. Each counts with the length that it had when the action returned. A link is
+ * The files of a checkpoint that are hard links to live files. Each is backed up with the length that it had when the action returned. A link is
  * replaced by a copy if the live file is:
  *
  * <pre>
@@ -121,7 +121,7 @@ final class CheckpointLinks {
     }
 
     /**
-     * Returns the link that a file of the copy is, if it is one.
+     * Returns the remembered link for a file of the checkpoint; empty if the file is not such a link.
      *
      * @throws StaleSnapshotException if the fingerprint may have seen other bytes than the backup will
      */

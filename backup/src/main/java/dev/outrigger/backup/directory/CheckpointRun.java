@@ -32,13 +32,13 @@ final class CheckpointRun {
     /** Shorter than the time for which a node that closes waits for its jobs. */
     static final Duration CLOSING_WAIT = Duration.ofSeconds(8);
 
-    /** For the cleaner of an action that writes nothing, which may hang for weeks. */
+    /** The longest interval at which the cleaner polls. An abandoned action that writes nothing may hang for weeks. */
     private static final long IDLE_POLL_MILLIS = 100;
 
-    /** A fast disk takes this much within one poll. A smaller reserve is watched every millisecond. */
+    /** A fast disk can write this much between two polls. If the reserve of free space is smaller, it is checked every millisecond. */
     private static final long BYTES_PER_POLL = 64 << 20;
 
-    /** To measure the copy visits all its files, so that is done only this often within the timeout. */
+    /** How often the copy is measured within one timeout. The number is low, because each measurement visits all files. */
     private static final int MEASUREMENTS = 10;
 
     private final DirectoryTablesBuilder settings;
@@ -47,7 +47,7 @@ final class CheckpointRun {
     private final CheckpointSpace space;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
-    /** Set once. If the backup sets it, the checkpoint is abandoned. */
+    /** Set once, normally by the worker thread. If the backup's thread sets it first, the checkpoint is abandoned. */
     private final AtomicReference<@Nullable Callable<DirectorySnapshot>> outcome = new AtomicReference<>();
 
     private volatile Step step = Step.ACTION;
@@ -107,7 +107,7 @@ final class CheckpointRun {
         if (!isStopped) {
             start(new Thread(() -> clean(worker, directory), "outrigger-checkpoint-cleaner"));
         }
-        // The host closes its engine next, which native code may not survive during the action.
+        // The host closes its engine next. A native engine may crash if the checkpoint action still runs then.
         if (cause instanceof JobStoppedException stopped && stopped.reason() == JobStoppedException.Reason.CLOSING) {
             Waits.join(List.of(worker), CLOSING_WAIT);
         }
@@ -238,7 +238,7 @@ final class CheckpointRun {
             long pollMillis = 1;
             for (worker.join(pollMillis); worker.isAlive() && !isStopped; worker.join(pollMillis)) {
                 long bytes = directory.measure().ownBytes();
-                // Bytes that cannot be removed must not cause a look at all open files each time.
+                // Shrink only after growth. Otherwise unremovable bytes would cause a scan of open files at each poll.
                 boolean grows = bytes > remaining;
                 remaining = grows ? directory.shrink() : bytes;
                 pollMillis = grows ? 1 : Math.min(2 * pollMillis, IDLE_POLL_MILLIS);
@@ -268,7 +268,7 @@ final class CheckpointRun {
         return hangs;
     }
 
-    /** Tells whether the live table may still be read, unless this checkpoint is over. */
+    /** Tells whether the checkpoint action may still read the live table. Meaningless once this checkpoint {@linkplain #isOver is over}. */
     boolean usesTable() {
         return step == Step.ACTION;
     }

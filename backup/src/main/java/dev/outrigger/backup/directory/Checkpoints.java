@@ -100,7 +100,7 @@ final class Checkpoints {
         runs.values().removeIf(CheckpointRun::isOver);
     }
 
-    /** Files that the host cannot open must not become a good backup, which would displace older ones. */
+    /** Fails for a table that the host could not open. Its files must not become a good backup, which would displace older ones. */
     private void requireOpen(LiveTable table) throws TableException {
         Optional<String> closed = table.reopening.reasonOf(table.name);
         if (closed.isPresent()) {
@@ -113,7 +113,7 @@ final class Checkpoints {
         }
     }
 
-    /** Lets no checkpoint of a table begin until {@link #resume}, and waits for one that runs. */
+    /** Blocks new checkpoints of a table until {@link #resume}, and waits for a running checkpoint action. */
     synchronized void suspend(TableName table) throws InterruptedException, TableException {
         restoring.add(table);
         boolean isFree = false;
@@ -148,7 +148,7 @@ final class Checkpoints {
         return true;
     }
 
-    /** Gives up the checkpoints that run, and waits a little for their actions. Lets no other one begin. */
+    /** Abandons the running checkpoints, and waits briefly for their actions. No checkpoint can begin afterwards. */
     void stop() {
         List<CheckpointRun> running;
         synchronized (this) {

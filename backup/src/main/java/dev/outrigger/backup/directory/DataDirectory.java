@@ -62,7 +62,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
 
     abstract boolean exists(TableName table) throws IOException;
 
-    /** Tells whether there is something to back up under this name. Fails if there is, and no snapshot can take it. */
+    /** Tells whether there is data to back up under this name. Fails if there is data that no snapshot can include. */
     abstract boolean hasData(TableName table) throws IOException;
 
     /** Tells whether the host has dropped a table by deleting its directory. */
@@ -71,16 +71,16 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
     /** Returns the directory of a table, which may not exist. */
     abstract Path directory(TableName table) throws TableException;
 
-    /** Returns that directory as the system names it in its lists of open files and mounts. */
+    /** Returns the real path of a table's directory, as it appears in the system's lists of open files and mounts. */
     abstract Path realDirectory(TableName table);
 
-    /** Returns the obstacles that show without closing a table. */
+    /** Returns the obstacles to a restore that can be found without closing a table. */
     abstract List<RestoreObstacle> obstaclesOnDisk() throws IOException;
 
-    /** Says what keeps a restore from one table, on a system that supports restores. */
+    /** Returns why a restore cannot replace a table. Assumes that the operating system supports restores. */
     abstract Optional<String> whyNotReplaceable(TableName table) throws IOException;
 
-    /** Tells whether this system allows snapshots and restores. The host can run on any other too. */
+    /** Tells whether this operating system supports snapshots and restores. The host can run even if it does not. */
     final boolean isSupportedSystem() {
         return UnixFileAttributes.isSupported(own);
     }
@@ -170,7 +170,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
         if (volume == 0 || bytes <= volume) {
             return Optional.empty();
         }
-        // If the files fit only because of the file system, it has holes in them or compresses them.
+        // If hard links do not explain why the files fit now, they are sparse or the file system compresses them.
         String cause = bytes - copiedBytes > volume
                 ? "at their full length, with their holes"
                 : "with a copy for each hard link";

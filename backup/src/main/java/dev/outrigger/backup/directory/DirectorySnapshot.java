@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The snapshot of a table. It has one shard, with the id 0.
  *
  * @param links the directory that contains the links and copies
- * @param linkedFiles the files that may have another name
+ * @param linkedFiles the files that may have another hard link
  * @param fingerprint of the table, if the host has one
- * @param warnings what it leaves out
+ * @param warnings the warnings for the job, for example about files that the snapshot leaves out
  */
 record DirectorySnapshot(
         LiveTable table,
@@ -54,7 +54,7 @@ record DirectorySnapshot(
         return OptionalLong.of(bytes.get());
     }
 
-    /** Skips files that the host deletes meanwhile. */
+    /** Visits all files below a directory. Skips those that the host deletes meanwhile. */
     static void forEachFile(Path directory, BiConsumer<Path, BasicFileAttributes> action) throws IOException {
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
             @Override
@@ -81,7 +81,7 @@ record DirectorySnapshot(
             if (!table.staleFiles.isEmpty()) {
                 noteChangedFiles();
             }
-            // First, since NFS cannot delete a directory with a file that is open.
+            // Close the files first, since NFS cannot delete a directory that contains an open file.
             table.guard.releaseFor(List.of(table));
         } finally {
             FileTree.delete(links);
@@ -89,7 +89,7 @@ record DirectorySnapshot(
         }
     }
 
-    /** The backup has stopped at the first file that had changed. The next snapshot must not link the others again. */
+    /** Records all immutable files that have changed, so that the next snapshot copies them. The backup has stopped at the first one. */
     private void noteChangedFiles() {
         for (ShardFile file : files) {
             if (file.opener() instanceof ImmutableLink link && link.isChanged()) {

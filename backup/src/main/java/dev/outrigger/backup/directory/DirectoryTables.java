@@ -323,11 +323,12 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         List<TableName> suspended = new ArrayList<>();
         try (SnapshotGroup group = new SnapshotGroup(settings, tables)) {
             group.begin(temporary);
-            // A try holds the host's lock. To wait for that under the lock of this would block the jobs of all tables.
+            // An attempt to reopen a table holds the host's lock. Wait for it outside the synchronized block, or the
+            // jobs of all tables would be blocked.
             for (LiveTable table : tables) {
                 if (tables.size() == 1) {
                     data.reopening.suspendNow(table.name);
-                } else { // The other tables need that lock too, and must not fail for a short try.
+                } else { // The other tables need that lock too, and must not fail for a brief attempt.
                     data.reopening.suspend(table.name);
                 }
                 suspended.add(table.name);
@@ -395,10 +396,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     private void completeAndPutInPlace(StagedTable staged) throws Exception {
         TableName table = staged.table();
-        data.reopening.suspend(table); // Without the lock of this, so that a try that hangs blocks no other table.
+        data.reopening.suspend(table); // Not synchronized, so that an attempt that hangs blocks no other table.
         try {
-            // Before the host's lock is taken, since it visits every file. An earlier call may have moved them into
-            // place.
+            // This visits every file, so do it before taking the host's lock. The staged directory is missing if an
+            // earlier call has moved it into place.
             if (Files.isDirectory(staged.shards().get(0).directory())) {
                 RestoredTree.complete(staged, data.directory(table));
             }
@@ -489,7 +490,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         return failedExchanges.stream().anyMatch(failed -> failed.table().equals(table));
     }
 
-    /** Reverts the failed exchanges of a table, whichever restore has left them. */
+    /** Reverts the failed directory swaps of a table, whichever restore has left them. */
     private void putBack(TableName table) throws IOException {
         for (Staging failed : failedExchanges) {
             if (failed.table().equals(table)) {
@@ -500,7 +501,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
     }
 
-    /** Puts the old table back if an exchange has failed or is not complete. */
+    /** Puts the old table back if a directory swap has failed or is not complete. */
     private void revert(Staging staged) throws IOException {
         TableDirectorySwap exchange = exchange(staged.restore(), staged.table());
         if (failedExchanges.contains(staged)) {
@@ -516,11 +517,11 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
     }
 
-    /** Closes at each attempt, since a host may open a table by itself. */
+    /** Closes the restored table and puts the old one back. Closes it again at each attempt, since a host may open a table by itself. */
     private void closeAndUndo(TableName table, TableDirectorySwap exchange) throws IOException {
         Optional<Lock> writeLock = settings.writeLock.map(locks -> locks.apply(table));
         try {
-            // Not for ever, since the caller blocks all tables, and the holder may be an action that hangs.
+            // The wait is limited, since the caller blocks all tables, and an action that hangs may hold the lock.
             if (writeLock.isPresent()
                     && !writeLock.get().tryLock(TableReopener.LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IOException("Another thread of the application holds the writeLock of table " + table

@@ -41,7 +41,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     Predicate<String> appendOnly = file -> false;
     Predicate<String> immutable = file -> false;
     Optional<Predicate<String>> tables = Optional.empty();
-    Path process = Path.of("/proc/self"); // Tests stand in for other systems with another one.
+    Path process = Path.of("/proc/self"); // Tests replace it to simulate other systems.
     Predicate<String> excluded = file -> false;
     Optional<DirectoryTables.Fingerprint> fingerprint = Optional.empty();
     Optional<DirectoryTables.Checkpoint> checkpoint = Optional.empty();

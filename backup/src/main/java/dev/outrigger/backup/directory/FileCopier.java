@@ -14,12 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Copies files for the snapshots of one moment, and leaves the host space to write. One thread copies, and any may ask for the space. */
+/** Copies files for snapshots that are taken together, and leaves free space for the host. One thread copies; any may query the space. */
 final class FileCopier {
 
     private static final int BLOCK_BYTES = 64 << 10;
 
-    /** This part of the volume stays free, or half of what is free now if that is less. */
+    /** The size of the volume divided by this number stays free, or half of the free space if that is less. */
     static final int RESERVE = 10;
 
     private final byte[] block = new byte[BLOCK_BYTES];

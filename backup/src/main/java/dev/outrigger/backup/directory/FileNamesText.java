@@ -12,13 +12,13 @@ final class FileNamesText {
 
     private static final int MAX_SHOWN = 8;
 
-    /** Java replaces bytes by it that are no character in the locale of the process. */
+    /** Java substitutes this character for bytes of a file name that are not valid in the locale of the process. */
     private static final char UNREADABLE_CHARACTER = '\uFFFD';
 
     private final List<String> shown = new ArrayList<>();
     private long count;
 
-    /** Tells whether the text of a name leads back to it. Otherwise a restore would give the file another name. */
+    /** Tells whether a file name survives the conversion to a string and back. Otherwise a restore would give the file another name. */
     static boolean isExact(Path name) {
         String text = name.toString();
         try {

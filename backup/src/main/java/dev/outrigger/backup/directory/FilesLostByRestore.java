@@ -12,7 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds what goes with a replaced table although backups leave it out: what is excluded, and links, sockets and devices. Used once. */
+/** Finds the files that a restore deletes although backups leave them out: excluded files, symbolic links, sockets and devices. Used once. */
 final class FilesLostByRestore extends TableFileVisitor {
 
     private static final Log LOG = Log.of("outrigger.backup");

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the files that a backup stores once for each of their names, within a table or in several. A name outside the tables costs
+ * Finds hard links to the same file, within a table or across tables. A backup stores such a file once for each link. A link outside the tables costs
  * nothing. Safe for use by many threads.
  */
 final class HardLinkFinder {
@@ -24,11 +24,11 @@ final class HardLinkFinder {
     /** The first name of each file, by its identity. Guarded by this. */
     private final Map<Object, FirstName> remembered = new HashMap<>();
 
-    /** A file of a snapshot that may have another name. */
+    /** A file of a snapshot that may have another hard link. */
     record Candidate(String name, Object identity, long bytes) {}
 
     /**
-     * @param bytes what the further names add to a restore
+     * @param bytes the extra space that a restore needs, since each further link becomes a copy
      * @param bytesWithinTable the part of it whose first name is in the same table
      * @param example the two names of the largest file
      */
@@ -36,7 +36,7 @@ final class HardLinkFinder {
 
     private record FirstName(TableName table, Path directory, String name) {
 
-        /** The system gives the identity of a deleted file to a new one. */
+        /** Tells whether this name still refers to the same file. The system reuses the identity of a deleted file. */
         boolean leadsTo(Object identity) {
             try {
                 return UnixFileAttributes.read(directory.resolve(name))
@@ -72,7 +72,7 @@ final class HardLinkFinder {
                 .toList();
     }
 
-    /** Remembers the file if no other table has it. */
+    /** Returns the name that a file has in another table. If it has none, remembers the file for the tables that follow. */
     private Optional<String> nameInOtherTable(LiveTable table, Candidate file) {
         FirstName first = remembered.get(file.identity());
         if (first != null && first.leadsTo(file.identity())) {

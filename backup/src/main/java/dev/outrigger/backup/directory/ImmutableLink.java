@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 
 /**
  * Opens a snapshot's hard link to a live file that the host has declared immutable. A copy never gets this opener: it may get the inode of
- * an earlier copy, and its time says nothing about the live file. Has no path of its own, because there can be a million.
+ * an earlier copy, and its time says nothing about the live file. The link's path is not stored, because there can be a million links.
  *
  * @param directory of the snapshot
  * @param number of the link, see {@link SnapshotLinkDirectory}; or {@link #BY_NAME}
@@ -30,7 +30,7 @@ record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number,
         return new SnapshotInputStream(table, file, link(), ends);
     }
 
-    /** Makes the checks of {@link SnapshotInputStream}, which a skipped file never passes through. */
+    /** Returns the file's identity. Repeats the checks of {@link SnapshotInputStream}, because a skipped file is never read through it. */
     @Override
     public Optional<FileIdentity> identity() {
         try {

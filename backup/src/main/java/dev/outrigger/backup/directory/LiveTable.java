@@ -18,12 +18,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 
-/** A table that the host may have open: stops its writes, and knows what one snapshot tells the next. Safe for use by many threads. */
+/** A table that the host may have open. Pauses its writes, and keeps state from one snapshot to the next. Safe for use by many threads. */
 final class LiveTable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** To look for mappings takes at most this part of the time, however many small files a table has. */
+    /** A scan of memory mappings is reused for this multiple of its own duration, which bounds the cost for a table with many small files. */
     private static final int SHARE_OF_TIME = 20;
 
     final TableName name;
@@ -34,10 +34,10 @@ final class LiveTable {
 
     final ChangedLinkedFiles staleFiles = new ChangedLinkedFiles();
 
-    /** Their links are second names of the files too. */
+    /** The number of open snapshots. Their hard links also raise the link counts of the live files. */
     final AtomicInteger openSnapshots = new AtomicInteger();
 
-    /** Whether a file has a second name, under which the host may have it open. */
+    /** Whether a file of the table has another hard link, through which the host may have it open. */
     volatile boolean hasAliases;
 
     private final Path realDirectory;
@@ -59,7 +59,7 @@ final class LiveTable {
         this.settings = data.settings;
     }
 
-    /** Returns the directory in which open files of some tables are looked for. Each one there costs time, and one on a hung mount blocks. */
+    /** Returns the directory to scan for the open files of some tables. Each open file below it costs time, and one on a hung mount blocks. */
     static Path scopeOf(List<LiveTable> tables) {
         Path first = tables.get(0).realDirectory;
         if (tables.stream().anyMatch(table -> table.hasAliases)) {
@@ -93,7 +93,7 @@ final class LiveTable {
         return mappings.get().of(file.identity()).maps();
     }
 
-    /** Runs an action while this thread holds the host's lock, if there is one. This is a pause, as is the wait for the lock. */
+    /** Runs an action under the host's write lock, if there is one. The action and the wait for the lock are recorded as a pause of the host. */
     <T> T locked(Callable<T> action) throws Exception {
         return HostPauseRecorder.current().during(() -> lockAndRun(action));
     }
@@ -109,7 +109,7 @@ final class LiveTable {
     }
 
     /**
-     * Runs an action while the host has closed the table. The caller has suspended the tries to open it, and is within {@link #locked}.
+     * Runs an action while the host has closed the table. The caller has suspended attempts to reopen it, and is within {@link #locked}.
      *
      * @param reason why the table cannot stay open, and which setting avoids that
      */
@@ -148,7 +148,7 @@ final class LiveTable {
         reopening.remove(name);
     }
 
-    /** Repeats a failed call at once, which may still save the snapshot. */
+    /** Opens the table. Retries once immediately after a failure, which may still save the snapshot. */
     private void openOrRepeat() throws Exception {
         boolean interrupted = Thread.interrupted(); // Otherwise the host could use no file channel.
         try {

@@ -42,7 +42,7 @@ final class LiveTableScan {
         this.settings = settings;
     }
 
-    /** Adds the present state. Called before and after the action, since the engine creates and deletes files meanwhile. */
+    /** Scans the table. Called before and after the checkpoint action, since the engine creates and deletes files meanwhile. */
     void read() throws IOException {
         bytes = 0;
         new TableFileVisitor(table, settings, name -> false) {
@@ -107,7 +107,7 @@ final class LiveTableScan {
         return identities.contains(identity);
     }
 
-    /** Returns a live file that the copy lacks, but has in a directory where the table has no file of that name. */
+    /** Returns a live file that the checkpoint seems to have moved: its path is missing there, but its name appears in another directory. */
     Optional<String> findMoved(List<String> copied) {
         Set<String> inCopy = Set.copyOf(copied);
         Set<String> lastNames = copied.stream()
@@ -129,8 +129,8 @@ final class LiveTableScan {
     }
 
     /**
-     * Returns the file or directory whose mode is recorded for one of the copy. That is the live one of the same name. Without one, the data
-     * may come from any live file, so the group gets only what it has for all of them.
+     * Returns the attributes to record for a file or directory of the checkpoint: those of the live one with the same name. If there is none, the
+     * data may come from any live file, so the group gets only the permissions that it has for all of them.
      */
     UnixFileAttributes modelOf(String name, UnixFileAttributes copied) {
         UnixFileAttributes namesake = byName.get(name);

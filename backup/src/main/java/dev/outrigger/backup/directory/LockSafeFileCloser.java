@@ -13,19 +13,19 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Closes the live files that the library has read. To close a file drops all POSIX locks of the process on it, also through a link. So files
- * are closed in batches, each right after a look at what the host has open, and one that the host uses stays open. Safe for use by many threads.
+ * Closes the live files that the library has read. Closing a file releases all POSIX locks of the process on it, even through a hard link. So files
+ * are closed in batches, each right after a scan of the host's open files. A file that the host uses stays open. Safe for use by many threads.
  */
 final class LockSafeFileCloser {
 
     private static final int MIN_BATCH = 256;
 
-    /** A look takes time for each descriptor of the process. With batches of this part of them, the time for each file stays the same. */
+    /** A scan visits every descriptor of the process. A batch has one file for this many descriptors, so the cost per file stays constant. */
     private static final int DESCRIPTORS_PER_FILE = 10;
 
     /**
-     * The guards that have streams. They outlive their {@link DirectoryTables}, since the JVM closes a stream that nothing
-     * refers to. The next one for the same directory takes over.
+     * The instances that still have open streams. They outlive their {@link DirectoryTables}, since the JVM would close an unreferenced stream. The
+     * next {@code DirectoryTables} for the same directory reuses the instance.
      */
     private static final Set<LockSafeFileCloser> WITH_STREAMS = ConcurrentHashMap.newKeySet();
 
@@ -52,7 +52,7 @@ final class LockSafeFileCloser {
                 .orElseGet(() -> new LockSafeFileCloser(process, root));
     }
 
-    /** Sets the size of batches. One takes at most half of the free descriptors: the host needs some, and so does the next look. */
+    /** Sets the batch size. A batch uses at most half of the free descriptors, since the host and the next scan need some too. */
     synchronized void fitBatchTo(OpenFiles open) throws IOException {
         int others = Math.max(0, open.descriptorCount() - (kept.size() - stillUsed));
         long free = open.descriptorLimit() - others;
@@ -85,7 +85,7 @@ final class LockSafeFileCloser {
         }
     }
 
-    /** Spares the look if all streams are of other tables that are being read, whose snapshots release them. */
+    /** Calls {@link #release}, unless all streams belong to other tables that are still being read. Their snapshots release those later. */
     synchronized void releaseFor(List<LiveTable> tables) throws IOException {
         if (stillUsed > 0 || kept.stream().map(Kept::table).anyMatch(tables::contains)) {
             release();
@@ -129,7 +129,7 @@ final class LockSafeFileCloser {
         stream.close();
     }
 
-    /** Not a channel, which an interrupt would close. */
+    /** A stream that can be read again from its start. It uses no channel, because an interrupt would close that. */
     private static final class RewindableFile extends BlockInputStream {
 
         private final RandomAccessFile file;

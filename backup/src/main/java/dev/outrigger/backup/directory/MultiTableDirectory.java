@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 /** A data directory in which each directory is a table. Knows which ones are not, and what a backup leaves out. Safe for use by many threads. */
 final class MultiTableDirectory extends DataDirectory {
 
-    /** So that the stand-in is a valid name, whatever its characters are. */
+    /** How many characters of a directory's name its stand-in keeps. This many always make a valid table name. */
     private static final int STAND_IN_CHARACTERS = 24;
 
     private static final String ALLOW_WRITES =
@@ -41,7 +41,7 @@ final class MultiTableDirectory extends DataDirectory {
         return new MultiTableDirectory(settings, settings.root.toRealPath());
     }
 
-    /** Creates nothing. */
+    /** Returns the data directory without creating anything on the disk. */
     static MultiTableDirectory find(DirectoryTablesBuilder settings) {
         return new MultiTableDirectory(settings, ReservedDirectories.realPath(settings.root));
     }
@@ -74,11 +74,11 @@ final class MultiTableDirectory extends DataDirectory {
         return Optional.empty();
     }
 
-    /** Looks only at this directory, since another node of the process may have reserved the others. */
+    /** Fails if the host has declared a table that holds this directory. Ignores other reserved directories, which may be another node's. */
     private void requireNotDeclared(Path directory) throws IOException {
         if (settings.tables.isPresent()) {
             for (String name : reserved.entriesHolding(directory.toAbsolutePath())) {
-                // No host means lost+found by a test that accepts all but some names.
+                // A predicate that accepts all but a few names is not meant to declare lost+found a table.
                 if (!name.equals(ReservedDirectories.LOST_AND_FOUND)
                         && settings.tables.get().test(name)) {
                     throw new IllegalArgumentException("tables: accepts " + quoted(name) + ", but "
@@ -88,7 +88,10 @@ final class MultiTableDirectory extends DataDirectory {
         }
     }
 
-    /** Lists the tables. One whose name no table can have gets a stand-in, so that it fails by itself. So does a reserved one with data. */
+    /**
+     * Lists the tables. A directory whose name is not a valid table name is listed under a stand-in name, so that only its own backup fails. A
+     * reserved directory that also has data of the host is listed too, and fails likewise.
+     */
     @Override
     List<TableName> tables() throws IOException {
         List<TableName> tables = new ArrayList<>();
@@ -160,7 +163,7 @@ final class MultiTableDirectory extends DataDirectory {
         if (name.startsWith(".")) {
             return Optional.of("no table has a dot at the start of its name");
         }
-        // A link counts, so that its backup fails: it may lead to a table, perhaps on a volume that is missing now.
+        // A symbolic link counts as a table, so that its backup fails. It may lead to data, even on a missing volume.
         return Files.isDirectory(entry) || (Files.isSymbolicLink(entry) && !Files.exists(entry))
                 ? Optional.empty()
                 : Optional.of("only directories are tables; move a file into one to back it up");
@@ -194,7 +197,7 @@ final class MultiTableDirectory extends DataDirectory {
                 + Integer.toHexString(entry.getFileName().hashCode()));
     }
 
-    /** Fails if a table that does not exist is the stand-in of a directory. */
+    /** Fails if the name of a missing table is the stand-in for a directory with an invalid name. */
     private void requireNoStandIn(TableName table) throws IOException {
         if (!table.value().contains("~")) {
             return;

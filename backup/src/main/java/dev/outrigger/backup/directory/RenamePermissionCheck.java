@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Tells whether the system would refuse the renames of a restore, by the rules of rename(2). Has the mounts of one moment. Immutable. */
+/** Tells whether the system would refuse the renames of a restore, by the rules of rename(2). Reads the mounts only once. Immutable. */
 final class RenamePermissionCheck {
 
     private static final int STICKY_BIT = 1 << 9;

@@ -38,21 +38,21 @@ final class SingleTableDirectory extends DataDirectory {
     /** The entries of the directory that do not belong to the engine. */
     static final Set<String> FOREIGN = Set.of(OWN, TableDirectorySwap.ORIGIN, ReservedDirectories.LOST_AND_FOUND);
 
-    /** As in Linux. */
+    /** The maximum number of symbolic links to follow, as in Linux. */
     private static final int MAX_LINKS = 40;
 
     private static final String USE_SUBDIRECTORY = NodePhrase.USE_SUBDIRECTORY + ". The backups stay valid";
 
     private final Path directory;
 
-    /** What the directories of the library hold, by their paths, until they are known to be outside the table. */
+    /** The reserved directories that are not yet known to be outside the table, each with a description of its content. */
     private final Map<Path, String> reserved = new ConcurrentHashMap<>();
 
     static SingleTableDirectory open(DirectoryTablesBuilder settings) throws IOException {
         return open(settings, true);
     }
 
-    /** Creates nothing. */
+    /** Returns the data directory without creating anything on the disk. */
     static SingleTableDirectory find(DirectoryTablesBuilder settings) throws IOException {
         return open(settings, false);
     }
@@ -109,7 +109,7 @@ final class SingleTableDirectory extends DataDirectory {
         return directory.resolveSibling("." + directory.getFileName() + OWN);
     }
 
-    /** Tells whether a path is that place for some directory. */
+    /** Tells whether a path has a name that {@link #ownBeside} could return. */
     static boolean isOwnBeside(Path path) {
         String name = String.valueOf(path.getFileName());
         return name.startsWith(".") && name.endsWith(OWN) && !name.equals(OWN);
@@ -222,7 +222,7 @@ final class SingleTableDirectory extends DataDirectory {
         return directory;
     }
 
-    /** Other tables are refused and not skipped: in a backup that has them, {@code data} is only a part of the engine. */
+    /** Refuses other tables instead of skipping them: in a backup that has others, {@code data} is only a part of the engine's files. */
     @Override
     Optional<String> whyNotReplaceable(TableName table) throws IOException {
         return table.equals(TABLE)
@@ -243,7 +243,7 @@ final class SingleTableDirectory extends DataDirectory {
                 .toList();
     }
 
-    /** Finds what makes backups wrong too. */
+    /** Finds an obstacle that also prevents backups: the path now leads elsewhere, or the table contains the state or backups. */
     private Optional<RestoreObstacle> findMisplaced() throws IOException {
         String cause = "Table '" + TABLE + "' can be neither backed up nor replaced, since ";
         if (!resolve(settings.root).equals(directory)) {

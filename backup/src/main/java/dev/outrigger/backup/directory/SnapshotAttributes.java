@@ -40,7 +40,7 @@ final class SnapshotAttributes {
         UnixFileAttributes found =
                 early.isPresent() ? early.get() : UnixFileAttributes.read(file).orElseThrow();
         modes.addFile(name, found, table.get());
-        // An early link is a name too.
+        // The link count includes the link that this snapshot has made in advance.
         if (attributes.size() > 0 && found.names() > (early.isPresent() ? 2 : 1)) {
             linkedFiles.add(new HardLinkFinder.Candidate(name, found.identity(), attributes.size()));
         }

@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What holds for all snapshots that are taken together.
+ * The state that is shared by all snapshots that are taken together.
  *
- * @param open before any table was closed
+ * @param open the files that were open before any table was closed
  * @param now the time of the file system in nanoseconds. That of a file server can differ from the time of this machine
  * @param copiesAll whether the last snapshot of one of the tables was stale, so that only immutable files are linked
  */
@@ -20,7 +20,7 @@ record SnapshotContext(OpenFiles open, long now, boolean copiesAll, FileCopier c
 
     static final long RECENT_NANOS = IdleFileCheck.MIN_AGE_NANOS;
 
-    /** To close a table takes time, and changes files. Later times are those of a wrong clock. */
+    /** A file modified up to this long after {@code now} is recent, since closing a table takes time. A later time comes from a wrong clock. */
     private static final long CLOSING_NANOS = HOURS.toNanos(1);
 
     /** @param temporary a directory on the file system of the tables */

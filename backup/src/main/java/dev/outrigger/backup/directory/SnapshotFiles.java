@@ -51,7 +51,6 @@ final class SnapshotFiles extends TableFileVisitor {
     private final List<LiveFile> toCopy = new ArrayList<>();
     private final List<Path> copies = new ArrayList<>();
 
-    /** @param isClosed whether the host has closed the table */
     SnapshotFiles(
             DirectoryTablesBuilder settings,
             LiveTable table,
@@ -107,7 +106,7 @@ final class SnapshotFiles extends TableFileVisitor {
             failed(name, e);
         }
         if (attributes.size() == 0) {
-            // It may be a lock file. To open and close it would release the locks that this process has on it.
+            // It may be a lock file. Opening and closing it would release the locks that this process has on it.
             files.add(new ShardFile(name, 0, InputStream::nullInputStream));
             return;
         }
@@ -185,7 +184,7 @@ final class SnapshotFiles extends TableFileVisitor {
         OptionalLong ends = isActive
                 ? OptionalLong.of(read(file, in -> SnapshotInputStream.checksumOfEnds(in, file.bytes())))
                 : OptionalLong.empty();
-        // Local variables, so that the files of an open snapshot do not keep this object.
+        // The lambda captures local variables, so that an open snapshot does not keep this object in memory.
         LiveTable live = table;
         Path directory = links.directory;
         ShardFile.Opener opener = isImmutable
@@ -244,7 +243,10 @@ final class SnapshotFiles extends TableFileVisitor {
         }
     }
 
-    /** Another process may append to a file of a closed table, such as a log. In an open table, any change may belong to others. */
+    /**
+     * Tells whether a file of a closed table was only appended to, as another process may do with a log. This is not accepted in an open table, where
+     * the change may belong together with other changes.
+     */
     private boolean hasOnlyGrown(LiveFile file, Path copy) throws IOException {
         return isClosed
                 && Files.size(table.directory.resolve(file.name())) > file.bytes()

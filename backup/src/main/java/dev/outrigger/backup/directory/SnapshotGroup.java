@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Takes the snapshots of tables that have the same write lock, or of one table. The lock is held throughout, so they are of one moment also if
+ * Takes the snapshots of tables that have the same write lock, or of one table. The lock is held throughout, so they show the same moment even if
  * some tables are closed in turn. Used by one thread, once.
  */
 final class SnapshotGroup implements Closeable {
@@ -39,7 +39,7 @@ final class SnapshotGroup implements Closeable {
     private final boolean copiesAll;
     private final Map<LiveTable, ChangedLinkedFiles> staleFiles = new HashMap<>();
 
-    /** The directories that no caller has yet. */
+    /** The snapshot directories that have not been handed to the caller. {@link #close} deletes them. */
     private final Map<LiveTable, SnapshotLinkDirectory> begun = new LinkedHashMap<>();
 
     /** @param tables not empty */
@@ -52,7 +52,7 @@ final class SnapshotGroup implements Closeable {
     /** Links the files while the host writes. {@link #take} then finds most links, and takes a sixth of the time. */
     void begin(Path temporary) throws IOException {
         for (LiveTable table : tables) {
-            // They are forgotten also if this snapshot fails, perhaps because the copies do not fit.
+            // The table forgets its changed files even if this snapshot fails, since their copies may not fit.
             staleFiles.put(table, table.staleFiles.take());
             SnapshotLinkDirectory links = new SnapshotLinkDirectory(Files.createTempDirectory(temporary, ""));
             begun.put(table, links);
@@ -87,7 +87,7 @@ final class SnapshotGroup implements Closeable {
 
             @Override
             void failed(String name, IOException failure) {
-                // Deleted meanwhile. Anything else shows again under the lock.
+                // The file may have been deleted meanwhile. Any other failure occurs again under the lock.
             }
         }.walk();
     }

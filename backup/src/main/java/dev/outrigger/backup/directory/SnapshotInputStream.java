@@ -41,7 +41,7 @@ final class SnapshotInputStream extends BlockInputStream {
         this.expectedEnds = expectedEnds;
     }
 
-    /** Returns a checksum of the first and the last bytes. It shows a log that was cut and has grown again, or has got another header. */
+    /** Returns a checksum of the first and the last bytes. It detects a log that was truncated and has grown again, or has a new header. */
     static long checksumOfEnds(InputStream in, long bytes) throws IOException {
         return FileHeadAndTail.read(in, bytes).checksum();
     }
@@ -74,7 +74,7 @@ final class SnapshotInputStream extends BlockInputStream {
         return (int) Math.max(0, Math.min(bytes, count));
     }
 
-    /** @throws StaleSnapshotException if the file was read to its end, and the data may be of several moments */
+    /** @throws StaleSnapshotException if the file was read to its end, and may have changed since the snapshot */
     @Override
     public void close() throws IOException {
         if (isClosed) {

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Looks which entries of the data directory have files, before the engine or the backup tool creates any. The result is stored until a node
- * has taken note of it, since the process may end in between. Safe for use by many threads.
+ * Finds which entries of the data directory have files, before the engine or the backup tool creates any. The result is stored until a node
+ * has processed it, since the process may end in between. Safe for use by many threads.
  */
 final class StartupFileScan implements FilesAtStart {
 
@@ -39,7 +39,7 @@ final class StartupFileScan implements FilesAtStart {
         this.data = data;
     }
 
-    /** Looks at the directory. What an earlier start has found empty stays so. */
+    /** Scans the directory and stores the result. An entry that an earlier start has found empty still counts as empty. */
     void take() {
         try {
             Set<TableName> tables = withFiles();
@@ -88,7 +88,7 @@ final class StartupFileScan implements FilesAtStart {
                 .collect(Collectors.toSet());
     }
 
-    /** Goes by names first, since the start must not wait for the volume of a backup root. */
+    /** Tells whether an entry is a table with files. Compares paths first, since the start must not wait for the volume of a backup root. */
     private boolean isFilledTable(TableName table, List<Path> reserved) {
         try {
             Path directory = data.directory(table).toAbsolutePath().normalize();
@@ -106,7 +106,7 @@ final class StartupFileScan implements FilesAtStart {
         }
     }
 
-    /** Includes entries with another volume unseen, since it may hold backups, and may hang. */
+    /** Returns the entries that have files. An entry with a mount point is included without being read, since it may hold backups and hang. */
     private Set<TableName> withFiles() throws IOException {
         MountPoints mounts = MountPoints.read(data.settings.process);
         Set<TableName> tables = new HashSet<>();
@@ -120,7 +120,7 @@ final class StartupFileScan implements FilesAtStart {
         return tables;
     }
 
-    /** A link does not count, since no backup has its files. */
+    /** Tells whether an entry is a directory with files. A symbolic link does not count, since no backup has the files behind it. */
     private static boolean isFilled(Path entry) {
         return Files.isDirectory(entry, NOFOLLOW_LINKS) && hasFile(entry);
     }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Answers the questions of the backup tool with the layouts of the node. Used by one thread. */
+/** Gives the backup tool access to the data directory of a stopped node, with the node's own layout rules. Used by one thread. */
 final class StoppedDataDirectory implements StoppedTables {
 
     private final DataDirectory data;

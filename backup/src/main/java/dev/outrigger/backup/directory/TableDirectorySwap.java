@@ -17,7 +17,7 @@ import java.nio.file.StandardCopyOption;
 
 /**
  * Replaces the directory of a table by a staged one. Between the two renames the table is missing. So a file in the directory of the restore
- * says that the exchange has begun, and is renamed when it is complete. Each step is on the disk before the next one starts.
+ * says that the swap has begun, and is renamed when it is complete. Each step is on the disk before the next one starts.
  *
  * <pre>
  *   file         TABLE    shard-0    replaced
@@ -73,7 +73,7 @@ final class TableDirectorySwap {
         void before(String step);
     }
 
-    /** Tells whether the directory of a restore has an exchange that has begun and is not complete. */
+    /** Tells whether the directory of a restore has a swap that has begun and is not complete. */
     static boolean hasBegun(Path staging) {
         return Files.exists(staging.resolve(EXCHANGING), NOFOLLOW_LINKS);
     }
@@ -118,7 +118,7 @@ final class TableDirectorySwap {
     }
 
     /**
-     * Puts the old table back if an exchange has begun and is not complete.
+     * Puts the old table back if a swap has begun and is not complete.
      *
      * @throws FileAlreadyExistsException if somebody has created a new table in its place; both remain
      */

@@ -55,7 +55,7 @@ abstract class TableFileVisitor extends SimpleFileVisitor<Path> {
         Files.walkFileTree(table, this);
     }
 
-    /** Returns the warning that names what the walk has left out. */
+    /** Returns the warning that names the excluded files. */
     final String describeExcluded(TableName name) {
         return "As the application asks with excluded(), the backup of table " + name + " leaves out " + excludedNames
                 + ".";

@@ -24,13 +24,13 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens tables again that a job has closed and the host has failed to open. Has threads only while there are such tables.
+ * Reopens tables that a job has closed and the host has failed to open. Has threads only while there are such tables.
  *
- * <p>A table that stays closed is one pause of the job that has closed it first. A try is no pause of its own: tries go on for days,
- * and would renew the grace of liveness checks for as long.
+ * <p>The time for which a table stays closed is recorded as one pause, of the job that closed it first. An attempt to open it is not a new pause,
+ * because attempts can go on for days, and each would renew the grace period of the liveness checks.
  *
- * <p>A job {@linkplain #suspend suspends} the tries for a table before it calls the host for it. The host is never called under the lock of
- * this object. Safe for use by many threads.
+ * <p>A job {@linkplain #suspend suspends} the attempts for a table before it calls the host for it. The host is never called under the lock of this
+ * object. Safe for use by many threads.
  */
 final class TableReopener implements ClosedTables {
 
@@ -40,7 +40,7 @@ final class TableReopener implements ClosedTables {
     static final Duration MAX_PAUSE = Duration.ofSeconds(10);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Shorter than the wait for the threads, since the host may hold its lock while it closes the library. */
+    /** Shorter than {@link #STOP_TIMEOUT}, since the host may hold its lock while it closes the library. */
     static final Duration LOCK_TIMEOUT = Duration.ofSeconds(1);
 
     /** Several, so that one table that hangs does not keep the others closed. */
@@ -64,7 +64,7 @@ final class TableReopener implements ClosedTables {
         this.data = data;
     }
 
-    /** Each failure of a job creates a new one, so a try notices that a job has overtaken it. Guarded by the outer object. */
+    /** A closed table. Each failure of a job creates a new instance, so an attempt can tell that it is outdated. Guarded by the outer object. */
     private static final class Closed {
 
         final TableName table;
@@ -84,7 +84,7 @@ final class TableReopener implements ClosedTables {
         }
     }
 
-    /** Begins the tries for a table that a snapshot has closed. One that was closed before keeps its reason. */
+    /** Starts trying to reopen a table that a snapshot has closed. A table that was already closed keeps its reason. */
     void afterSnapshot(TableName table, Throwable failure) {
         if (reasonOf(table).isEmpty()) {
             add(table, "backup", name -> {}, failure);
@@ -92,7 +92,7 @@ final class TableReopener implements ClosedTables {
     }
 
     /**
-     * Begins the tries for the old table of a failed restore.
+     * Starts trying to reopen the old table of a failed restore.
      *
      * @param putBack puts that table in place, unless it is there
      */
@@ -128,7 +128,7 @@ final class TableReopener implements ClosedTables {
                         + ". The node keeps trying. Repair the cause, which the node's log has as an error.");
     }
 
-    /** Returns the failure of a job so that it says whether the table is closed. An interrupt stays what it is. */
+    /** Adds to the failure of a job that the table is still closed, if it is. An interrupt is returned unchanged. */
     Exception explain(TableName table, Exception failure) {
         Optional<String> reason = reasonOf(table);
         if (reason.isEmpty() || failure instanceof InterruptedException || failure instanceof TableExistsException) {
@@ -150,7 +150,7 @@ final class TableReopener implements ClosedTables {
         return new TableException(reason.get(), failure);
     }
 
-    /** Lets no try begin until {@link #resume}, and waits for one that runs. */
+    /** Blocks new attempts to open a table until {@link #resume}, and waits for a running attempt. */
     synchronized void suspend(TableName table) throws InterruptedException {
         suspended.add(table);
         try {
@@ -166,7 +166,7 @@ final class TableReopener implements ClosedTables {
         }
     }
 
-    /** Suspends the tries for a caller that cannot wait, and fails if one runs. */
+    /** Suspends the attempts for a caller that cannot wait. Fails if an attempt is running. */
     synchronized void suspendNow(TableName table) throws TableException {
         if (opening.contains(table)) {
             throw new TableException(reasonOf(table)
@@ -251,7 +251,7 @@ final class TableReopener implements ClosedTables {
         stop();
     }
 
-    /** Ends the tries. One that runs is not interrupted, since that would close the file channels of the host. */
+    /** Ends the attempts. A running attempt is not interrupted, since that would close the file channels of the host. */
     void stop() {
         DaemonThreadPool running;
         synchronized (this) {
@@ -278,7 +278,7 @@ final class TableReopener implements ClosedTables {
 
     private synchronized void startThreads() {
 
-        // A thread may still hang in a table that was dropped.
+        // Running attempts count too, since a thread may still hang while opening a table that was dropped.
         while (!isStopped && workers < Math.min(MAX_THREADS, closed.size() + opening.size())) {
             threads.execute(this::work);
             workers++;
@@ -319,7 +319,7 @@ final class TableReopener implements ClosedTables {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, nanos);
             } catch (InterruptedException e) {
-                // Only stop() ends the tries.
+                // Only stop() ends the attempts.
             }
         }
         workers--;

@@ -9,7 +9,7 @@ import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 
 /**
- * The runs of a cron expression in 28 years, after which the calendar repeats. So what it tells depends on no clock. Each day has 24 hours
+ * The runs of a cron expression in 28 years, after which the calendar repeats. So no result depends on the current time. Each day has 24 hours
  * here. Immutable.
  */
 final class CronCycle {
@@ -61,7 +61,7 @@ final class CronCycle {
                 Duration.ofSeconds(distances(runs).getMax()));
     }
 
-    /** Returns the extremes of the seconds from a run to the one that is some steps later. */
+    /** Returns the minimum and maximum number of seconds between a run and the run that is {@code steps} runs later. */
     private LongSummaryStatistics distances(long steps) {
         long wholeDays = steps / times.length;
         LongSummaryStatistics[] ofDays = {distances(days, days, wholeDays), distances(days, days, wholeDays + 1)};
@@ -75,7 +75,7 @@ final class CronCycle {
         return seconds;
     }
 
-    /** Returns the seconds from each of some days to the one of some other days whose index is higher by some steps. */
+    /** Returns statistics of the seconds from day {@code from[i]} to day {@code to[i + steps]}, continuing into later cycles. */
     private static LongSummaryStatistics distances(int[] from, int[] to, long steps) {
         return IntStream.range(0, from.length)
                 .mapToLong(index -> {
@@ -97,7 +97,7 @@ final class CronCycle {
                 .filter(index -> index == days.length - 1 || period[index + 1] != period[index])
                 .map(index -> days[index])
                 .toArray();
-        // The oldest is the last run of its period, and gives way at the first run of a new period.
+        // The oldest kept run is the last of its period. It is dropped at the first run of a new period.
         int withinDay = times[0] - times[times.length - 1];
         return new DurationRange(
                 Duration.ofSeconds(

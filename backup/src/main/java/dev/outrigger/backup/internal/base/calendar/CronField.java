@@ -17,7 +17,7 @@ enum CronField {
 
     private static final Pattern ITEM = Pattern.compile("(?:[*?]|(\\w{1,3})(?:-(\\w{1,3}))?)(?:/(\\d{1,4}))?");
 
-    /** A crontab has this second number for Sunday. */
+    /** A crontab accepts both 0 and 7 for Sunday. */
     private static final int LAST_SUNDAY = 7;
 
     private final String label;

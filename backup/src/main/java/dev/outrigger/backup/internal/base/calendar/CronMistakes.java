@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds what a valid cron expression probably does not mean. It judges the spelling, so a range such as {@code 0-59} or a list in place of a
- * star or a step says that the times are meant. Immutable.
+ * Finds likely mistakes in a valid cron expression. It goes by the spelling: an explicit list, or a range such as {@code 0-59}, in place of a star or
+ * a step shows that the times are intended. Immutable.
  */
 public final class CronMistakes {
 
@@ -56,14 +56,14 @@ public final class CronMistakes {
         return found;
     }
 
-    /** Tells whether an expression names hours or days, and not only a rhythm that is as good in any time zone. */
+    /** Tells whether the time zone matters: the expression names particular hours or days, and does not just repeat throughout each day. */
     public static boolean needsZone(String expression) {
         CronMistakes cron = new CronMistakes(CronExpression.parse(expression), UnaryOperator.identity());
         boolean isRhythm = isEvery(cron.hour) || (step(cron.hour) > 1 && step(cron.hour) < 24);
         return !(isRhythm && cron.isEveryDay());
     }
 
-    /** A star before a field that selects was meant as "does not matter", but means "each". */
+    /** Finds a star before a restricted field, as in {@code * 2 * * *}. It was probably meant as "does not matter", but means "every". */
     private Optional<String> openField() {
         boolean openDay = day.matches("[*?]") && isEvery(weekday) && (step(month) > 0 || isOne(CronField.MONTH));
         boolean fewDays = openDay || (!isEvery(day) && !day.contains("-")) || isOne(CronField.WEEKDAY);
@@ -88,7 +88,7 @@ public final class CronMistakes {
         return isUneven(step(hour), 24) ? Optional.of(restarts("day", step(hour) + "h")) : Optional.empty();
     }
 
-    /** A last gap that is only a little shorter, as with every 5 hours, is close enough to what was meant. */
+    /** Tells whether a step leaves a last gap of at most half its length. A longer last gap, as with every 5 hours, is close enough. */
     private static boolean isUneven(int step, int range) {
         return step > 0 && range % step > 0 && range % step <= step / 2;
     }

@@ -10,13 +10,13 @@ final class CronSyntaxAdvice {
     private static final String FORM =
             "a time such as 02:00, or the five fields minute, hour, day, month and weekday, such as '0 2 * * 1-5'";
 
-    /** The first field is the second. AWS has six fields too, but its last is the year, so its question mark is in another place. */
+    /** Matches an expression that begins with a field for seconds. The six fields of AWS end with the year, and have the {@code ?} elsewhere. */
     private static final Pattern WITH_SECONDS = Pattern.compile(
             "\\d+ ((?:[-\\d*/,]+ ){2}[-\\d*/,?]+ [-\\w*/,]+ (?i:[-\\d*/,?]|sun|mon|tue|wed|thu|fri|sat)+)( \\*)?");
 
     private CronSyntaxAdvice() {}
 
-    /** Returns what is expected in place of words that are not five. */
+    /** Returns the expected form, for an expression that does not have five fields. */
     static String advice(List<String> words) {
         String text = String.join(" ", words);
         if (text.startsWith("@every")) {

@@ -22,7 +22,7 @@ public final class DurationText {
         return duration.toHoursPart() != 0 ? duration.toHours() + "h" : duration.toDays() + "d";
     }
 
-    /** Returns words such as {@code 27 minutes}, rounded to a unit that is small enough to hide little. */
+    /** Returns words such as {@code 27 minutes}, rounded to a unit that is small enough to keep the error low. */
     static String rounded(Duration duration) {
         if (duration.toDays() >= 3 * 365) {
             return in(duration, ChronoUnit.YEARS, "year");

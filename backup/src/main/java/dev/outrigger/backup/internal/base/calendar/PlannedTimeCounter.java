@@ -5,8 +5,8 @@ import java.time.LocalTime;
 import java.util.Arrays;
 
 /**
- * Counts the most runs that a cron expression plans in a duration, wherever that begins. So the number depends on no clock. Each day has
- * 24 hours here. Stateless.
+ * Counts the maximum number of runs that a cron expression plans in any time window of a given length. So the number does not depend on the current
+ * time. Each day has 24 hours here. Stateless.
  */
 final class PlannedTimeCounter {
 

@@ -27,13 +27,13 @@ public sealed interface Schedule permits IntervalSchedule, CalendarSchedule {
     /** Tells whether runs wait for a time of the wall clock. Otherwise they wait for time to pass, whatever that clock shows. */
     boolean followsWallClock();
 
-    /** Returns the most runs that are planned in a duration. It does not count back from now, since a wrong clock could point into a gap. */
+    /** Returns the maximum number of runs in any window of this length. Ignores the clock, since a wrong one could point to a time without runs. */
     long runsIn(Duration duration);
 
-    /** Returns how old the oldest of the last runs is, from just after a run until just before the next. */
+    /** Returns the age of the oldest of the last {@code runs} runs. It is lowest just after a run, and highest just before the next. */
     DurationRange ageOfLast(long runs);
 
-    /** Returns how old the oldest run is, if each of the last days, weeks, months or years that have a run keeps its last one. */
+    /** Returns the age of the oldest kept run, if the last run is kept for each of the latest days, weeks, months or years that have one. */
     DurationRange ageOfLast(int periods, ChronoUnit unit);
 
     /** Returns words such as {@code 4 backups a day}, for the noun {@code backup}. */

@@ -20,7 +20,7 @@ import java.util.Optional;
 public record FileIdentity(long device, long inode, long bytes, long modifiedNanos, long endsHash) {
 
     /**
-     * Returns the identity of a file whose ends have just been read. They come first, so that a write in between shows in the time.
+     * Returns the identity of a file whose ends have just been read. In this order, a write in between shows in the modification time.
      *
      * @param bytes the length for which the ends were read
      * @return empty if the file has another length, or the file system has no inodes or no times

@@ -13,21 +13,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells which files are at rest: old enough, and not open or mapped for writing in this process. A look at the process serves many files,
- * and the first question causes the first look. Safe for use by many threads.
+ * Tells which files are at rest: old enough, and not open or mapped for writing in this process. One scan of the process's open files serves many
+ * queries, and the first query triggers it. Safe for use by many threads.
  *
- * <p>The age of a file counts at the time of the look. So a file that the host opens and writes after the look is too young for it.
+ * <p>The age of a file is measured at the time of the scan. So a file that the host opens and writes after the scan counts as too young.
  */
 public final class IdleFileCheck {
 
-    /** Some file systems count in steps of this length. A later change of an older file therefore changes its time. */
+    /** The timestamp resolution of some file systems. A write to a file that is older than this always changes its modification time. */
     public static final long MIN_AGE_NANOS = SECONDS.toNanos(2);
 
     private static final Log LOG = Log.of("outrigger.backup");
 
     private static final long MIN_VALID_NANOS = SECONDS.toNanos(1);
 
-    /** The looks take at most this part of the time, however many descriptors the process has. */
+    /** A scan is reused for this multiple of its own duration, which bounds the cost for a process with many descriptors. */
     private static final int SHARE_OF_TIME = 20;
 
     private final Path process;
@@ -36,7 +36,7 @@ public final class IdleFileCheck {
     // Guarded by this.
     private Optional<Look> last = Optional.empty();
 
-    /** @param written the inodes; empty if the system has not told them */
+    /** @param written the inodes of the files that are open or mapped for writing; empty if the system does not report them */
     private record Look(long beginNanos, long validNanos, Optional<Set<Long>> written) {
 
         boolean isValidAt(long nowNanos) {
@@ -48,7 +48,7 @@ public final class IdleFileCheck {
         this(Path.of("/proc/self"), InstantSource.system());
     }
 
-    /** For tests, which stand in for other systems and move the time. */
+    /** Lets tests simulate other systems and control the time. */
     public IdleFileCheck(Path process, InstantSource clock) {
         this.process = process;
         this.clock = clock;
@@ -66,7 +66,7 @@ public final class IdleFileCheck {
                 && !look.written().get().contains(file.inode());
     }
 
-    /** Returns false if the system does not tell which files are open. No file is at rest then. Causes no look. */
+    /** Returns false if the system does not tell which files are open. No file is at rest then. Does not trigger a scan. */
     public boolean isKnown() {
         return OpenFiles.isTold(process);
     }

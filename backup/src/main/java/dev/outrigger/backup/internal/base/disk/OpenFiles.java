@@ -30,7 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** How this process uses the files below a directory at one moment, as proc(5) of Linux tells it. To find that out opens none of them. */
+/** How this process uses the files below a directory at one moment, according to proc(5) of Linux. None of these files is opened. */
 public final class OpenFiles {
 
     private static final int ACCESS_MODE = 03;
@@ -48,7 +48,7 @@ public final class OpenFiles {
     private final Path process;
     private final boolean isKnown;
 
-    // By the identity of the file; without those that are only read.
+    // Both maps are keyed by the identity of the file. They leave out files that are only read.
     private final Map<Object, Use> uses = new HashMap<>();
     private final Map<Object, List<Path>> descriptors = new HashMap<>();
 
@@ -64,7 +64,7 @@ public final class OpenFiles {
      * @param appends it is open for appending
      * @param writes it is open for writing at any position
      * @param maps it is mapped for writing
-     * @param locks it has a POSIX lock. Locks of other kinds survive that another descriptor is closed
+     * @param locks it has a POSIX lock. Locks of other kinds are not released when another descriptor is closed
      */
     public record Use(boolean appends, boolean writes, boolean maps, boolean locks) {
 
@@ -90,7 +90,7 @@ public final class OpenFiles {
      *
      * @param process {@code /proc/self}
      * @param directory a real path
-     * @throws IOException if the system tells it, but not now: then nothing may be assumed
+     * @throws IOException if the system provides this information, but it cannot be read now. The caller must not assume that files are unused
      */
     public static OpenFiles read(Path process, Path directory) throws IOException {
         OpenFiles open = readMappings(process, directory);
@@ -197,7 +197,7 @@ public final class OpenFiles {
         return file == null ? Use.NONE : uses.getOrDefault(file, Use.NONE);
     }
 
-    /** Tells whether a file is locked now by a descriptor that it had. To read all descriptors for each of many tables would take too long. */
+    /** Tells whether a file is still locked. Checks only the descriptors found earlier, since a full scan for each table would take too long. */
     public boolean isStillLocked(@Nullable Object file) throws IOException {
         for (Path descriptor : file == null ? List.<Path>of() : descriptors.getOrDefault(file, List.of())) {
             try {
@@ -212,7 +212,7 @@ public final class OpenFiles {
     }
 
     /**
-     * Returns the files below a directory that are still open for writing by a descriptor that they had. Includes deleted
+     * Returns the files below a directory that are still open for writing through a descriptor found earlier. Includes deleted
      * files.
      *
      * @param directory a real path, to which the results are relative
@@ -266,7 +266,10 @@ public final class OpenFiles {
         }
     }
 
-    /** The file with the details of a descriptor can be open already when the host closes that one. Only then does the read fail, not the opening. */
+    /**
+     * Rethrows a failure, unless the host has closed the descriptor meanwhile. A failure to read an {@code fdinfo} file that is already open, which
+     * is no {@link FileSystemException}, can have only that cause.
+     */
     private static void throwUnlessClosed(Path descriptor, IOException failure) throws IOException {
         boolean isClosed = failure instanceof NoSuchFileException
                 || !(failure instanceof FileSystemException)
@@ -338,7 +341,7 @@ public final class OpenFiles {
                 uses.merge(identityOf(file), new Use(false, false, true, false), Use::and);
             }
         } catch (NoSuchFileException | InvalidPathException e) {
-            // It is deleted, or has a name that fails its table.
+            // The file is deleted, or has an invalid name, for which the backup of its table fails anyway.
         }
     }
 

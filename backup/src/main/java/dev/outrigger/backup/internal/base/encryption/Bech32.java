@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.base.encryption;
 
 import java.util.Locale;
 
-/** Finds typing errors in keys of age, by BIP 173. Not by jagged, since a builder checks keys before it knows whether that library is there. */
+/** Finds typing errors in age keys, following BIP 173. Does not use jagged, since a builder checks keys before it looks for that library. */
 final class Bech32 {
 
     private static final String ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";

@@ -74,7 +74,7 @@ public final class HostIdentities implements Supplier<Identities> {
     }
 
     /**
-     * Returns the keys for the start of the node. A file never stops it, since only restores need the file.
+     * Returns the keys for the start of the node. An unusable identity file never prevents the start, since only restores need it.
      *
      * @throws IllegalArgumentException if the supplier of the host returns malformed keys
      */
@@ -92,7 +92,7 @@ public final class HostIdentities implements Supplier<Identities> {
         return statusUnless(known -> known.fault().isEmpty() && !known.fitsNoneOf(recipients));
     }
 
-    /** A supplier may call another service, so a good answer is not asked for again. */
+    /** Reads the keys again, unless they come from a supplier whose last answer was good. A supplier may have to call another service. */
     private Status statusUnless(Predicate<Status> isGood) {
         Status known = Objects.requireNonNull(last.get());
         return file.isEmpty() && isGood.test(known) ? known : Status.of(get());
@@ -135,7 +135,7 @@ public final class HostIdentities implements Supplier<Identities> {
         return Identities.parse(text);
     }
 
-    /** A supplier throws to say that it has no key. Its message may quote what it has read, so only the types tell more. */
+    /** Interprets an exception, by which a supplier says that it has no key. Goes by the exception's type, since its message may quote a key. */
     private static Identities afterFailure(Exception failure) {
         Throwable cause = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)

@@ -47,12 +47,12 @@ public final class Identities {
         return new Identities(Map.of(), List.of(), Optional.of(fault));
     }
 
-    /** Says which keys were skipped, or why none is there. */
+    /** Returns messages that say which keys were skipped, or why there is no key. */
     public List<String> notes() {
         return notes;
     }
 
-    /** Returns file and cause if keys are there, but cannot be used. */
+    /** Returns a message with the file and the cause, if keys exist but cannot be used. */
     public Optional<String> fault() {
         return fault;
     }

@@ -36,7 +36,7 @@ final class IdentityParser {
         return new Identities(byRecipient, notes, Optional.empty());
     }
 
-    /** Returns the lines that it has skipped. */
+    /** Adds the keys of a text to the map, and returns the lines that were skipped. */
     private static List<Line> addKeys(KeyText text, Map<String, String> byRecipient) {
         Iterator<Line> lines = text.lines().iterator();
         if (!lines.hasNext()) {
@@ -57,7 +57,7 @@ final class IdentityParser {
         return skipped;
     }
 
-    /** Returns whether the block has an end. */
+    /** Skips the rest of a PEM block. Returns false if its last line is missing. */
     private static boolean skipBlock(Iterator<Line> lines) {
         while (lines.hasNext()) {
             if (lines.next().text().startsWith("-----END ")) {

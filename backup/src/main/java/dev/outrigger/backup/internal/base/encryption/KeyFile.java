@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /**
  * A file with keys of any kind. Nodes and the tool read all of them here. Immutable.
  *
- * <p>The path may be the key itself by mistake. So no exception has a cause, which would repeat it.
+ * <p>A user may give the key itself as the path by mistake. So exceptions carry no cause, whose message would reveal the path.
  */
 public final class KeyFile {
 
@@ -61,7 +61,7 @@ public final class KeyFile {
             return subject;
         }
 
-        /** Returns each byte. Nothing is trimmed or decoded, since other bytes are another signing key. */
+        /** Returns the exact bytes. Nothing is trimmed or decoded, since that would change a signing key. */
         public byte[] bytes() {
             return bytes.clone();
         }
@@ -81,7 +81,7 @@ public final class KeyFile {
         }
     }
 
-    /** What was read is no key file. The message is the cause, as it follows a colon. */
+    /** Thrown if the input cannot be a key file. The message is a clause that gives the reason. */
     private static final class NoKeyFileException extends IOException {
 
         private static final long serialVersionUID = 1L;
@@ -161,7 +161,10 @@ public final class KeyFile {
         return bytes;
     }
 
-    /** A signing key can be any text, also one with slashes. But it neither ends like a key file, nor begins with the name of something that exists. */
+    /**
+     * Tells whether messages may show the path, because it cannot be a key that was given by mistake. A signing key can be any text, even with
+     * slashes. But it neither ends like the name of a key file, nor begins with an existing path.
+     */
     private boolean isSurelyAPath() {
         if (FILE_NAME.matcher(path.toString()).matches()) {
             return !isPrivateKey(path.toString());

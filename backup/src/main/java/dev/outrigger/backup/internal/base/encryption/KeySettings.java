@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * Reads the settings that name key files, for nodes and the tool alike. Reads no file. Immutable.
  *
- * <p>A bad value causes an {@link UnusableFileException}, to which the settings do not add the value. It may be a key.
+ * <p>A bad value causes an {@link UnusableFileException}, so that {@link Settings} does not quote the value, which may be a key.
  */
 public record KeySettings(Settings settings) {
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A text with keys of age, as people save it. Immutable. No message repeats any of it. */
+/** The text of a file with age keys, which a person may have edited. Immutable. No message quotes any of it. */
 public final class KeyText {
 
     private static final int MAX_NAMED_LINES = 10;
@@ -23,7 +23,7 @@ public final class KeyText {
     private final String name;
     private final String text;
 
-    /** @param name how a sentence names the text */
+    /** @param name what messages call this text */
     KeyText(String name, String text) {
         this.name = name;
         this.text = text;
@@ -59,7 +59,7 @@ public final class KeyText {
         return lines;
     }
 
-    /** Refuses a line. If it has a wrong encoding, that is the cause. */
+    /** Returns the exception for an unusable line. If the line has a wrong encoding, the message gives that as the cause instead. */
     UnusableFileException refusal(Line line, String found, String remedy) {
         return TypedText.fault(line.text())
                 .map(fault -> new UnusableFileException("Cannot use " + name + ": " + line + " has " + fault))
@@ -70,7 +70,7 @@ public final class KeyText {
         return new UnusableFileException("Cannot use " + name + ": " + cause + ". " + remedy);
     }
 
-    /** Returns the note on lines with keys of other types, if there are any. */
+    /** Returns the warning about lines with keys of other types, if there are any. */
     Optional<String> noteOn(List<Line> skipped) {
         if (skipped.isEmpty()) {
             return Optional.empty();

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The recipients that a person has typed.
+ * The result of parsing the recipients that a person has typed.
  *
- * @param notes name the lines whose keys are skipped
+ * @param notes warnings that name the lines whose keys are skipped
  */
 public record RecipientParser(Recipients usable, List<String> notes) {
 
@@ -51,7 +51,7 @@ public record RecipientParser(Recipients usable, List<String> notes) {
         for (KeyText text : texts) {
             List<Line> skipped = new ArrayList<>();
             List<String> own = keysOf(text, isUsable, skipped);
-            // An empty variable must not cost a recipient unnoticed, and no recipient at all means a backup in clear.
+            // An empty variable must not silently drop a recipient. With no recipient, backups would be unencrypted.
             if (own.isEmpty()) {
                 throw skipped.isEmpty()
                         ? text.refusal("it has no key", REMEDY)
@@ -84,7 +84,7 @@ public record RecipientParser(Recipients usable, List<String> notes) {
         return keys;
     }
 
-    /** Only the checksum tells such a key from one of X25519 in which an l was typed as 1. */
+    /** Tells whether this is an age key of another type. Only the checksum distinguishes it from an X25519 key with "l" mistyped as "1". */
     private static boolean isOtherAgeKey(String key) {
         return key.startsWith(PREFIX) && key.lastIndexOf('1') >= PREFIX.length() && Bech32.isValid(key);
     }

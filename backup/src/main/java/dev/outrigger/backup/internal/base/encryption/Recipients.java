@@ -17,7 +17,7 @@ public record Recipients(List<String> keys) {
 
     public static final Recipients NONE = new Recipients(List.of());
 
-    /** Each one adds 98 bytes and a key exchange to every file. */
+    /** Each recipient adds 98 bytes and a key exchange to every file. */
     static final int MAX_KEYS = 16;
 
     private static final String EXPECTED = "the 62 characters age1... that 'age-keygen -y' prints";
@@ -69,7 +69,7 @@ public record Recipients(List<String> keys) {
         return AgeStreams.encrypting(out, keys);
     }
 
-    /** Returns a document as it is stored. */
+    /** Encrypts a document, or returns it unchanged if there are no recipients. */
     public byte[] encrypted(byte[] document) throws IOException {
         if (!encrypt()) {
             return document;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimedKeyReader {
 
-    /** The program that writes to a pipe may first call a service. */
+    /** Long, because the program that writes the key to a pipe may first have to call a service. */
     static final Duration TIMEOUT_AT_START = Duration.ofMinutes(1);
 
     static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -81,7 +81,7 @@ public final class TimedKeyReader {
         }
     }
 
-    /** An interrupt does not end the wait. Otherwise a job that is stopped would take a good file for an unusable one, and fail. */
+    /** Waits for the thread, and ignores interrupts. Otherwise a job that is being stopped would report a good file as unusable, and fail. */
     private void await(Thread thread) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Waits.uninterruptiblyWhile(

@@ -180,7 +180,6 @@ public final class DocumentStore<D> implements AutoCloseable {
         return List.copyOf(documents.values());
     }
 
-    /** Returns the document with an id. */
     public synchronized Optional<D> find(String id) throws IOException {
         requireOpen();
         return Optional.ofNullable(documents.get(id));
@@ -224,7 +223,7 @@ public final class DocumentStore<D> implements AutoCloseable {
         return true;
     }
 
-    /** Removes any version of a document, for good when this returns. */
+    /** Removes a document, whatever its version. Once this returns, the removal survives a crash. */
     public synchronized void remove(String id) throws IOException {
         requireOpen();
         if (Files.deleteIfExists(file(id))) {

@@ -83,8 +83,8 @@ final class DirectoryDestination extends ArchiveDestination {
     }
 
     /**
-     * Creates a directory and its parents, unless the archive has created them already. A directory that exists all the same has a name that
-     * this file system takes for this one.
+     * Creates a directory and its parents, unless the archive has created them already. If it exists anyway, the file system treats two names of the
+     * archive as equal, for example because it ignores case.
      */
     private void createDirectories(String name) throws IOException {
         if (directories.contains(name)) {

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.util.zip.CRC32C;
 
 /**
- * Reads files of a snapshot in pieces.
+ * Reads files of a snapshot in chunks.
  *
  * <p>Not thread-safe: all files use one buffer.
  */
@@ -25,7 +25,6 @@ final class FileReader {
         this.buffer = new byte[(int) Math.min(CHUNK_BYTES, longest) + 1];
     }
 
-    /** Receives the pieces of a file. */
     @FunctionalInterface
     interface ChunkConsumer {
 

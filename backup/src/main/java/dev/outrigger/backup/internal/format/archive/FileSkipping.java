@@ -4,10 +4,10 @@ import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;
 import java.util.OptionalInt;
 
-/** Brings the content of some files into a tar without reading them, and learns from those that are read. Used by one thread. */
+/** Adds the content of known files to a tar without reading them, and records the files that are read. Used by one thread. */
 public interface FileSkipping {
 
-    /** Has every file read. */
+    /** Skips no file. */
     FileSkipping NONE = new FileSkipping() {};
 
     /**

@@ -62,7 +62,7 @@ public final class ShardArchiveReader {
      * @param in stays open
      * @param decryption returns the content of the stored bytes, without reading any yet
      * @param expected the lengths and hashes of the archive
-     * @param transferControl called before each piece is read, and with the number of {@linkplain ArchiveSummary#rawBytes() raw bytes} that
+     * @param transferControl called before each chunk is read, and with the number of {@linkplain ArchiveSummary#rawBytes() raw bytes} that
      *     were read: all of them in the end
      * @return the metadata of the archive
      * @throws CorruptArchiveException if the archive is not the expected one
@@ -156,7 +156,6 @@ public final class ShardArchiveReader {
         return entry.name().equals(name) && !entry.directory();
     }
 
-    /** Reads an entry of the archive's own. */
     private byte[] readMetadataEntry(TarEntry entry, int most) throws IOException, InterruptedException {
         if (entry.bytes() > most) {
             throw new CorruptArchiveException("the entry " + entry.name() + " of the archive has " + entry.bytes()

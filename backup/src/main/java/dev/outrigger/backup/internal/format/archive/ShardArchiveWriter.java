@@ -23,14 +23,14 @@ import java.util.concurrent.CancellationException;
  * Writes the files of one shard into an archive.
  *
  * <p>Reads each file at most once. Files are sorted by the bytes of their names, and have no times, owners or modes, so equal files give an equal
- * tar. The memory does not depend on the files: the list of a few thousand of them, one piece of data, and the memory of the
+ * tar. The memory does not depend on the files: the list of a few thousand of them, one chunk of data, and the memory of the
  * {@link Compression}. If the given list is not sorted, it is copied.
  *
  * <p>Immutable: one writer may write several archives at once.
  */
 public final class ShardArchiveWriter {
 
-    /** A list ends with the file with which it reaches this number of characters: about 7,000 files. */
+    /** A list of files ends once it has reached this number of characters, which is about 7,000 files. */
     private static final int LIST_CHARACTERS = 1 << 19;
 
     private static final int CHARACTERS_WITHOUT_NAME = 40;
@@ -44,16 +44,14 @@ public final class ShardArchiveWriter {
     /** The headers and the padding of the archive's own entries, the end of the tar, and the header of age. */
     private static final long MAX_BYTES_OF_FRAME = 64 << 10;
 
-    /** What compression and encryption add to data that cannot be compressed is less than this fraction. */
+    /** Compression and encryption enlarge incompressible data by less than its length divided by this number. */
     private static final int COMPRESSION_OVERHEAD = 128;
 
     private final Compression compression;
     private final Recipients recipients;
     private final TransferControl transferControl;
 
-    /**
-     * @param transferControl called before each piece is read, and with the number of bytes of files that were written
-     */
+    /** @param transferControl called before each chunk is read, and with the number of bytes of files that were written */
     public ShardArchiveWriter(Compression compression, Recipients recipients, TransferControl transferControl) {
         this.recipients = recipients;
         this.compression = compression;
@@ -85,7 +83,7 @@ public final class ShardArchiveWriter {
         return write(out, header, files, FileSkipping.NONE);
     }
 
-    /** Writes an archive, and shows each file to {@code skipping}, which cannot skip any, since it has no access to the tar. */
+    /** Writes an archive, and reports each file to {@code skipping}. That must not skip any file here, since it has no access to the tar. */
     public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
             throws IOException, InterruptedException {
         try (CompressedOutput sink = new CompressedOutput(out, compression, recipients, tarBytes(files))) {

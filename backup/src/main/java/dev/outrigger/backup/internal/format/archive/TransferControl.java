@@ -7,7 +7,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.LongConsumer;
 
 /**
- * Limits, reports and cancels a transfer. The transferring thread calls it for each piece of at most 1 MiB.
+ * Limits, reports and cancels a transfer. The transferring thread calls it for each chunk of at most 1 MiB.
  *
  * @param progress receives the number of bytes that were transferred since its last call
  * @param cancellation throws a {@link CancellationException} if the transfer is canceled; the transferring call throws it, too
@@ -37,7 +37,6 @@ public record TransferControl(Throttle throttle, LongConsumer progress, Runnable
         }
     }
 
-    /** Reports transferred bytes. */
     public void reportTransferred(long bytes) {
         progress.accept(bytes);
     }

@@ -85,7 +85,7 @@ public record BackupContents(
 
     /** Tells whether all tables of the node are known to have been requested. Some may have failed. */
     public boolean isOfAllTables() {
-        // A rule alone is no proof, since a request can name one.
+        // A retention rule alone does not show that the backup was scheduled, since a request can name one.
         boolean isScheduled =
                 origin.flatMap(BackupOrigin::rule).isPresent() && id.value().startsWith(BackupId.SCHEDULED_PREFIX);
         return stamp().map(LineageStamp::ofAllTables).orElse(isScheduled);

@@ -14,8 +14,7 @@ import java.util.Optional;
 /**
  * A small file beside a backup that says who restores or deletes it.
  *
- * @param name of the marker. A decision contains the marker of the restore or deletion that made it
- * @param node the id of the node
+ * @param name the marker's file name. In a decision file, it names the marker of the restore or deletion that made the decision
  * @param jobId the job that runs it; empty if there is none yet
  * @param since when the marker was written first
  * @param deletedBy the {@linkplain TombstoneDetails#by reason} of a deletion, for the process that completes it
@@ -23,7 +22,6 @@ import java.util.Optional;
 public record BackupMarker(
         MarkerName name, String node, Optional<String> jobId, Instant since, Optional<String> deletedBy) {
 
-    /** The maximum length of a marker. */
     public static final int MAX_BYTES = 64 * 1024;
 
     /** Creates a marker that names no reason. */

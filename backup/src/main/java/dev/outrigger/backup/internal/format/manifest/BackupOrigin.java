@@ -23,7 +23,6 @@ public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> 
         requireSequence(sequence);
     }
 
-    /** Creates an origin without a stamp. */
     public BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule) {
         this(writer, sequence, rule, Optional.empty());
     }

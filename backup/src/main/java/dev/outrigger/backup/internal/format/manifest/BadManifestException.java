@@ -13,7 +13,7 @@ public final class BadManifestException extends Exception implements ExpectedFai
 
     private static final long serialVersionUID = 1L;
 
-    /** Why a document is refused. Only the first is damage for certain. */
+    /** Why a document is refused. Only {@link #MALFORMED} is certain to be damage. */
     public enum Kind {
         MALFORMED("Put back an intact copy of that file, or use another backup."),
         /** The reader has a key, and the manifest has no signature. */
@@ -26,7 +26,7 @@ public final class BadManifestException extends Exception implements ExpectedFai
                         + " Add an earlier key with backup-accept-signing-key-file (or the application's code: acceptSigningKey). Either change needs a restart."),
         /** Only a later version can read the manifest. */
         NEWER_FORMAT("Upgrade to the version that has made the backup."),
-        /** The store returns other files, but not this one. Its failure has the remedy. */
+        /** The store returns other files, but not this one. The store's own error gives the remedy. */
         NOT_RETURNED("");
 
         private final String remedy;
@@ -35,7 +35,7 @@ public final class BadManifestException extends Exception implements ExpectedFai
             this.remedy = remedy;
         }
 
-        /** Returns the sentences that end the message about a manifest on a node. */
+        /** Returns the advice that a node appends to the error message. */
         public String remedy() {
             return remedy;
         }
@@ -45,7 +45,6 @@ public final class BadManifestException extends Exception implements ExpectedFai
     private final String finding;
     private final transient Damage damage;
 
-    /** Creates an exception that says what is wrong. */
     public BadManifestException(String message) {
         this(Damage.of(Damage.Kind.CORRUPT, message));
     }
@@ -70,7 +69,7 @@ public final class BadManifestException extends Exception implements ExpectedFai
         return finding;
     }
 
-    /** Returns what a decoder has found as a clause, which is never the text of the platform. */
+    /** Describes the failure of a decoder as a clause. Replaces the JDK's messages about times and numbers. */
     static String detail(RuntimeException failure) {
         if (failure instanceof DateTimeException) {
             return "a time is malformed";
@@ -78,7 +77,7 @@ public final class BadManifestException extends Exception implements ExpectedFai
         if (failure instanceof ArithmeticException || failure instanceof NumberFormatException) {
             return "a number is malformed or too large";
         }
-        // Records check their components as arguments, but nobody has typed these.
+        // Records word their errors as wrong arguments. Reword them, since these values come from a stored file.
         return String.valueOf(failure.getMessage()).replaceFirst(" \\(expected: (.*)\\)", "; it must be $1");
     }
 

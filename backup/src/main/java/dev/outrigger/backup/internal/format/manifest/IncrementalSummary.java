@@ -14,12 +14,12 @@ import java.util.Optional;
  */
 public record IncrementalSummary(SeriesId series, long sizeBytes, long addedBytes) {
 
-    /** Returns empty for a whole backup. */
+    /** Returns empty for a full backup. */
     public static Optional<IncrementalSummary> of(Manifest backup) {
         return backup.series().map(series -> new IncrementalSummary(series, backup.sizeBytes(), backup.addedBytes()));
     }
 
-    /** Reads the result of a backup job. Returns empty for a whole backup. */
+    /** Reads the result of a backup job. Returns empty for a full backup. */
     public static Optional<IncrementalSummary> read(JsonObject json) {
         return json.optionalString("series")
                 .map(series -> new IncrementalSummary(

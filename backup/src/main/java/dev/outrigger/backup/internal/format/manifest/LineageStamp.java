@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  * or a replacement of the node has the same name.
  *
  * @param process a random id of the process that has made the backup. No copy of a volume has it, since a copy starts its own process
- * @param number counts the attempts of that process at backups, from 1
+ * @param number counts the attempts of that process to make a backup, from 1
  * @param seen the highest sequence number among the writer's backups that the location had; 0 if it had none, and the largest
  *     possible number if the node has not looked
  * @param ofAllTables whether all tables of the node were requested
- * @param doubt what the replacement notice said
+ * @param doubt why the node had a replacement notice, if it had one
  * @param held whether the notice had a hold at this location. Only then can the location show that it was dismissed
  */
 public record LineageStamp(String process, long number, long seen, boolean ofAllTables, Doubt doubt, boolean held) {
@@ -35,7 +35,7 @@ public record LineageStamp(String process, long number, long seen, boolean ofAll
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** A doubt that only a later version knows is a doubt all the same. */
+        /** Parses a label. One that only a later version knows counts as {@link #OTHER_DATA}, so that the doubt is not lost. */
         private static Doubt of(String label) {
             return Stream.of(values())
                     .filter(doubt -> doubt.label().equals(label))

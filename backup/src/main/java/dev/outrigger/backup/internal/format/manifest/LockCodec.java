@@ -21,15 +21,17 @@ import java.util.Optional;
  */
 public final class LockCodec {
 
-    /** The maximum length of a lock. */
     public static final int MAX_BYTES = 32 * 1024 * 1024;
 
-    /** For the lock of an earlier version, whose backups have no numbers. */
+    /** The sequence number assumed for a lock of an earlier version, which has none. */
     private static final long FIRST_SEQUENCE = 1;
 
     private static final String TABLES = "tables";
 
-    /** A lock has no version number. Earlier releases cannot read one without {@code tables}, so they write nothing for it, and leave it alone. */
+    /**
+     * Replaces {@code tables} in the lock of an encrypted or incremental backup, since locks have no version number. Earlier releases cannot read
+     * such a lock, so they write nothing for its backup, and leave it alone.
+     */
     private static final String TABLES_V2 = "tables_v2";
 
     private final ManifestSigner signer;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param createdAt when the backup was requested
  * @param sequence the sequence number of the backup, which stays the same in all attempts
  * @param recipients to which the attempt encrypts, and the complete tables are encrypted
- * @param series whose pieces the attempt and the complete tables have; empty for a whole backup, and until the series is chosen
+ * @param series whose pieces the attempt and the complete tables have; empty for a full backup, and until the series is chosen
  * @param tables the tables of which files may exist
  * @param completed the complete tables among them, as in the manifest
  */
@@ -57,7 +57,7 @@ public record LockRecord(
      *
      * @param shards the ids of its shards. None if they were not known yet: then the metadata lists them, and is written first
      * @param suffix of the names of the files, as in {@link BackupNames}
-     * @param encrypted whether they are; an earlier attempt may have had other keys
+     * @param encrypted whether the files are encrypted; an earlier attempt may have had other keys
      * @param pieces whether the shards have lists of pieces; an earlier attempt may have had another policy
      */
     public record LockedTable(TableName name, List<Integer> shards, String suffix, boolean encrypted, boolean pieces) {
@@ -71,7 +71,6 @@ public record LockRecord(
         }
     }
 
-    /** Returns a copy with other tables. */
     public LockRecord with(Collection<LockedTable> locked, Collection<ManifestTable> written) {
         return new LockRecord(
                 token,
@@ -86,7 +85,7 @@ public record LockRecord(
                 List.copyOf(written));
     }
 
-    /** Returns this lock as another process or attempt takes it over. If that has other recipients, series and complete tables do not count. */
+    /** Returns this lock for another process or attempt that takes it over. If the recipients differ, drops the series and the completed tables. */
     public LockRecord takenOverBy(LockRecord fresh) {
         boolean isSame = recipients.equals(fresh.recipients);
         return new LockRecord(

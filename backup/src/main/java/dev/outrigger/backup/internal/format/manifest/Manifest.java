@@ -64,7 +64,6 @@ public record Manifest(
         }
     }
 
-    /** Returns a copy with another status. */
     public Manifest withStatus(ManifestStatus other) {
         return new Manifest(
                 id, timestamp, origin, product, token, other, capabilities, location, tables, lockedUntil, deletion);
@@ -76,7 +75,6 @@ public record Manifest(
                 id, timestamp, origin, product, token, status, capabilities, location, tables, lockedUntil, other);
     }
 
-    /** Returns a table by its name, if the manifest has it. */
     public Optional<ManifestTable> table(TableName name) {
         return tables.stream().filter(table -> table.name().equals(name)).findFirst();
     }
@@ -106,7 +104,7 @@ public record Manifest(
         return pieces(tables).findFirst().map(ShardPieces::series);
     }
 
-    /** Returns the runs of which the backup has a piece. */
+    /** Returns the piece groups from which the backup uses a piece. */
     public Stream<PieceGroupId> runs() {
         return pieces(tables).flatMap(pieces -> pieces.runs().stream());
     }

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  */
 public class ManifestCodec {
 
-    /** The maximum length of a manifest. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
 
     /** What a shard needs at least besides the name of its file: the names of the fields, and two hashes. */

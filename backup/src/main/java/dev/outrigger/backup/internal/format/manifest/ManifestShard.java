@@ -77,7 +77,7 @@ public record ManifestShard(
         pieces.ifPresent(known -> known.write(json));
     }
 
-    /** Reads what {@link #write} has written. Takes only the suffix from the name of the file, so it is always one of this backup and shard. */
+    /** Reads what {@link #write} has written. Uses only the suffix of the stored file name, so the file always belongs to this backup and shard. */
     public static ManifestShard read(
             JsonObject json, BackupId backup, Recipients recipients, Optional<SeriesId> series, TableName table) {
         BackupNames names = new BackupNames(backup, recipients, series);

@@ -48,7 +48,6 @@ public record ManifestTable(
         return new ManifestTable(name, Optional.of(error), Optional.empty(), List.of(), Optional.empty());
     }
 
-    /** Returns whether the table is complete or failed. */
     public TableStatus status() {
         return error.isPresent() ? TableStatus.FAILED : TableStatus.COMPLETED;
     }

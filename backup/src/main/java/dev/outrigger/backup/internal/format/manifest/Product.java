@@ -5,12 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * The product that writes a backup.
- *
- * @param name of the product, such as {@code kv-node}
- * @param version of the product, as shown to people
- */
+/** The host's product that writes a backup: its name, such as {@code kv-node}, and its version as shown to people. */
 public record Product(String name, String version) {
 
     static final Pattern ALLOWED = Pattern.compile("[a-z][a-z0-9_-]{0,47}");

@@ -29,7 +29,6 @@ public record Sha256(String hex) {
         return true;
     }
 
-    /** Returns the hash of some bytes. */
     public static Sha256 of(byte[] content) {
         MessageDigest digest = Digests.sha256();
         digest.update(content);

@@ -7,16 +7,16 @@ import dev.outrigger.json.JsonWriter;
 import java.util.List;
 
 /**
- * What a manifest says about the pieces of a shard. The list of the shard names each of them.
+ * What a manifest says about the pieces of a shard. The piece list of the shard names each of them.
  *
  * @param series of the backup; a document names it once for all its shards
- * @param runs all that the list names
- * @param bytes the total length of the pieces, as often as the list names them
+ * @param runs the piece groups of all pieces in the list
+ * @param bytes the total length of the pieces, counted as often as the list names them
  * @param addedBytes the length of those that were written for this list
  */
 public record ShardPieces(SeriesId series, List<PieceGroupId> runs, long bytes, long addedBytes) {
 
-    /** @throws IllegalArgumentException if there is no run, or the lengths contradict each other */
+    /** @throws IllegalArgumentException if there is no piece group, or the lengths contradict each other */
     public ShardPieces {
         runs = List.copyOf(runs);
         if (runs.isEmpty() || addedBytes < 0 || addedBytes > bytes) {

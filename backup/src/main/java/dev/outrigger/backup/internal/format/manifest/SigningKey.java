@@ -37,7 +37,7 @@ public final class SigningKey {
     }
 
     /**
-     * Returns the key that all bytes of a file are.
+     * Returns the key that consists of all bytes of a file.
      *
      * @throws UnusableFileException if they are too few
      */
@@ -60,7 +60,7 @@ public final class SigningKey {
         return HexFormat.of().formatHex(mac.doFinal());
     }
 
-    /** Returns another key, for a purpose. */
+    /** Derives a separate key for the given purpose. */
     byte[] derive(String purpose) {
         return mac(key.getEncoded()).doFinal(purpose.getBytes(US_ASCII));
     }

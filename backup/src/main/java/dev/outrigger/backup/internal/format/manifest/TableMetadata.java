@@ -22,7 +22,6 @@ import java.util.Set;
  */
 public record TableMetadata(TableName name, TableDescription description, List<ShardDescription> shards) {
 
-    /** The maximum length of the document. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private static final int FORMAT = 1;

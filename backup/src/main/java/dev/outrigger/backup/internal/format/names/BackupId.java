@@ -17,7 +17,7 @@ public record BackupId(String value) implements Comparable<BackupId> {
     private static final Pattern STORED = Pattern.compile("(" + ALLOWED + ")(~[1-9][0-9]{0,2})?");
     private static final char SEPARATOR = '~';
 
-    /** How many backups can have the same id of a client, one after another. */
+    /** How many backups can use the same client id, one after another. */
     public static final int MAX_USES = 999;
 
     /** How many ids a list in JSON has at most, because the result of a job has a maximum size. */
@@ -66,13 +66,13 @@ public record BackupId(String value) implements Comparable<BackupId> {
         return separator < 0 ? value : value.substring(0, separator);
     }
 
-    /** Returns how many backups have had this id of a client, this one included: 2 for {@code b1~2}. */
+    /** Returns how many backups have had this client id, this one included: 2 for {@code b1~2}. */
     public int use() {
         int separator = value.indexOf(SEPARATOR);
         return separator < 0 ? 1 : Integer.parseInt(value.substring(separator + 1));
     }
 
-    /** Returns the id for a later use of the same id of a client. */
+    /** Returns the id for a later use of the same client id. */
     public BackupId withUse(int use) {
         return use == 1 ? new BackupId(clientId()) : new BackupId(clientId() + SEPARATOR + use);
     }

@@ -26,7 +26,7 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted, boolean
     private static final String MANIFEST_SUFFIX = "-cluster-metadata.json";
     private static final String LOCK_SUFFIX = "-cluster-inprogress.json";
 
-    /** Begins with a letter, so that it differs from the end of an id that is used again. */
+    /** A suffix begins with a letter, so that it differs from the counter of a reused id such as {@code b1~2}. */
     private static final String SUFFIX = "(~[a-z][0-9a-z]{5})?";
 
     private static final Pattern SUFFIX_PATTERN = Pattern.compile(SUFFIX);
@@ -46,7 +46,7 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted, boolean
         this(id, "", false, false);
     }
 
-    /** Returns the names without a suffix, of files for some recipients, in a series or in none. */
+    /** Creates the names without a suffix. The recipients and the series determine the file extensions. */
     public BackupNames(BackupId id, Recipients recipients, Optional<SeriesId> series) {
         this(id, "", recipients.encrypt(), series.isPresent());
     }
@@ -89,12 +89,12 @@ public record BackupNames(BackupId id, String suffix, boolean encrypted, boolean
         return new ObjectName(id + LOCK_SUFFIX);
     }
 
-    /** Returns how the names of all markers and verification results of a backup begin. Those of other backups may do so, too. */
+    /** Returns the name prefix of all markers and verification results of a backup. Files of other backups may have it too. */
     public static String recordPrefix(BackupId id) {
         return id + "-cluster-";
     }
 
-    /** Returns how the names begin of the backups that use the id of a client again. */
+    /** Returns the name prefix of the later backups that reuse the same client id. */
     public static String laterUsesPrefix(BackupId id) {
         return id.clientId() + "~";
     }

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public record ChangeRecordName(String writer, String table, long earlier, long end, String random)
         implements RecordName {
 
-    /** What the other parts leave of the longest name of an object. */
+    /** The room for the table in an object name of maximum length, after all other parts. */
     static final int MAX_TABLE_CHARS = 84;
 
     private static final Pattern PATTERN = Pattern.compile(
@@ -51,17 +51,17 @@ public record ChangeRecordName(String writer, String table, long earlier, long e
                 : Optional.empty();
     }
 
-    /** Returns how the names of all change records of a writer begin. */
+    /** Returns the name prefix of all change records of a writer. */
     public static String prefix(WriterName writer) {
         return writer.encoded() + "~changed~";
     }
 
-    /** Returns how the names of all change records of a table begin. */
+    /** Returns the name prefix of all change records of a table. */
     public static String prefix(WriterName writer, TableName table) {
         return prefix(writer) + key(table) + "~";
     }
 
-    /** Returns what these names have for a table: its encoded name, or a hash of that if it is too long. */
+    /** Returns the part of the name that identifies a table: its encoded name, or a hash of that if it is too long. */
     public static String key(TableName table) {
         String encoded = table.encoded();
         return encoded.length() <= MAX_TABLE_CHARS

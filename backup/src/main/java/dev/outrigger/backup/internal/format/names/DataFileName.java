@@ -37,19 +37,18 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
                 : Optional.empty();
     }
 
-    /** The suffix is not in the patterns: they would try it at each character, and a location can have a million files. */
+    /** Strips the suffix after the match. A pattern would try it at each character, which is too slow for a location with a million files. */
     private static DataFileName of(ObjectName name, Matcher matched) {
         return new DataFileName(name, BackupNames.withoutSuffix(matched.group(1)));
     }
 
     /**
-     * What the name of an archive or of a list of pieces tells, if its backup is encrypted.
+     * The parsed name of an archive or piece list of an encrypted backup.
      *
      * @param metadata the name of the metadata that the same attempt has written for the table
      */
     public record EncryptedArchive(int shard, ObjectName metadata) {
 
-        /** How these names begin. */
         public static final String PREFIX = "shard-";
 
         private static final Pattern NAME =
@@ -82,7 +81,7 @@ public record DataFileName(ObjectName file, String stem) implements RepositoryFi
         return ids;
     }
 
-    /** Tells whether a file that a backup is known to have is one of a table. */
+    /** Tells whether this file belongs to a table. The caller must already know that it belongs to the given backup. */
     public boolean isOf(TableName table, BackupId id) {
         return stem.equals(table.encoded() + "-" + id);
     }

@@ -32,7 +32,7 @@ public record DroppedTableName(ObjectName file, String table) implements RecordN
         return matcher.matches() ? Optional.of(new DroppedTableName(name, matcher.group(1))) : Optional.empty();
     }
 
-    /** Returns how the names of all declarations of a writer begin. */
+    /** Returns the name prefix of all declarations of a writer. */
     public static String prefix(WriterName writer) {
         return writer.encoded() + "~dropped~";
     }

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a retention hold: an object without content, {@code {writer}~hold~{sequence}} or {@code {writer}~hold~{sequence}~{restored}}.
- * A node has found backups of its writer, up to a sequence number, that its data has not made. Later ones may be empty, so they do not
- * count as copies of the tables in these.
+ * The name of a retention hold: an object without content, {@code {writer}~hold~{sequence}} or {@code {writer}~hold~{sequence}~{restored}}. A node
+ * has found backups of its writer, up to a sequence number, that its data has not made. Later backups may be empty, so retention does not count them
+ * as copies of the tables in the earlier ones.
  *
  * @param writer in the form for file names
  * @param restored the sequence number of the last backup that was begun before the tables were restored; empty until they are
@@ -29,7 +29,7 @@ public record HoldName(String writer, long sequence, Optional<Long> restored) im
                 : Optional.empty();
     }
 
-    /** Returns how the names of all holds of a writer begin. */
+    /** Returns the name prefix of all holds of a writer. */
     public static String prefix(WriterName writer) {
         return writer.encoded() + "~hold~";
     }

@@ -33,7 +33,7 @@ public record InterimRecordName(String writer, long sequence, long restored) imp
                 hold.writer(), hold.sequence(), hold.restored().orElse(Long.MAX_VALUE));
     }
 
-    /** Returns how the names of all these records of a writer begin. */
+    /** Returns the name prefix of all interim records of a writer. */
     public static String prefix(WriterName writer) {
         return writer.encoded() + "~interim~";
     }

@@ -25,7 +25,7 @@ public record KeepRecordName(String writer, String rule, long generation) implem
                 : Optional.empty();
     }
 
-    /** Returns how the names of all generations begin. */
+    /** Returns the name prefix of all generations. */
     public static String prefix(WriterName writer, RuleName rule) {
         return writer.encoded() + "~keep~" + rule + "~";
     }

@@ -37,7 +37,7 @@ public record MarkerName(BackupId id, Kind kind, String key) implements BackupRe
 
     /** Parses the name of a marker; empty for other files. */
     public static Optional<MarkerName> of(ObjectName name) {
-        // Every file at a location is tried, and most have no such part.
+        // Avoid the pattern where possible: this runs for every file at a location, and most are not markers.
         if (!name.value().contains("-cluster-")) {
             return Optional.empty();
         }

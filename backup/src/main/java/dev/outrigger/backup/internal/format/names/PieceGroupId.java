@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.format.names;
 import java.util.random.RandomGenerator;
 
 /**
- * Names a run: the pieces that one attempt of one process has written for one shard. Once that backup is deleted, any of them may be gone.
+ * Names a piece group: the pieces that one attempt of one process has written for one shard. Once that backup is deleted, any of them may be gone.
  *
  * @param value 12 random letters and digits
  */

@@ -7,15 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a piece in {@code pieces/}: <code>{series}~{writer}~{run}-{number}.zst[.age]</code>. No name is used twice, and none depends on
+ * The name of a piece in {@code pieces/}: <code>{series}~{writer}~{group}-{number}.zst[.age]</code>. No name is used twice, and none depends on
  * the content.
  *
  * @param writer the backup that has written the piece; it may be deleted while others use the piece
- * @param number within the run, from 0
+ * @param number within the piece group, from 0
  */
 public record PieceName(SeriesId series, BackupId writer, PieceGroupId run, long number, boolean encrypted) {
 
-    /** The writer is between two parts of a known form. A prefix would not tell {@code b1} from {@code b1~2}. */
+    /** Finds the writing backup's id between two parts of fixed form. A match by prefix would not tell {@code b1} from {@code b1~2}. */
     private static final Pattern PATTERN = Pattern.compile(
             "(" + SeriesId.RANDOM + ")~(.+)~(" + SeriesId.RANDOM + ")-(0|[1-9][0-9]{0,17})\\.zst(\\.age)?");
 
@@ -45,12 +45,12 @@ public record PieceName(SeriesId series, BackupId writer, PieceGroupId run, long
                         parts.group(5) != null));
     }
 
-    /** Returns how the names of all pieces of a series begin. */
+    /** Returns the name prefix of all pieces of a series. */
     public static String prefix(SeriesId series) {
         return series + "~";
     }
 
-    /** Returns how the names of all pieces of this run begin. */
+    /** Returns the name prefix of all pieces in this piece group. */
     public String runPrefix() {
         return prefix(series) + writer + "~" + run + "-";
     }

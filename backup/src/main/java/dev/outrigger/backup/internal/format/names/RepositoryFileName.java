@@ -27,7 +27,6 @@ public sealed interface RepositoryFileName
                 .or(() -> TestRestoreRecordName.of(name));
     }
 
-    /** Returns the name of the object. */
     ObjectName file();
 
     /** The name of a manifest or tombstone, which is never removed. */
@@ -60,7 +59,6 @@ public sealed interface RepositoryFileName
     /** The name of a record that is removed with its backup. */
     sealed interface BackupRecordName extends RecordName permits MarkerName, VerificationRecordName {
 
-        /** Returns the id of the backup. */
         BackupId id();
     }
 }

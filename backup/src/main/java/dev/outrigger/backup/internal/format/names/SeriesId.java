@@ -15,7 +15,7 @@ public record SeriesId(String value) {
 
     private static final int LENGTH = 12;
 
-    /** The form of the id of a series, and of a run. */
+    /** The form of the id of a series, and of a piece group. */
     static final String RANDOM = "[0-9a-z]{" + LENGTH + "}";
 
     private static final Pattern PATTERN = Pattern.compile(RANDOM);

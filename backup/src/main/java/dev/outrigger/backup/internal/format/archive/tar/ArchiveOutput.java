@@ -13,7 +13,6 @@ public final class ArchiveOutput {
         this.sink = sink;
     }
 
-    /** Writes an entry of the archive's own. */
     public void writeMetadataEntry(String name, byte[] document) throws IOException {
         beginFile(name, document.length);
         write(document, document.length);
@@ -40,7 +39,6 @@ public final class ArchiveOutput {
         rawBytes += bytes + TarLayout.padding(bytes).length;
     }
 
-    /** Completes the archive. */
     public ArchiveSummary finish(long entries) throws IOException {
         byte[] end = counted(TarLayout.end());
         return sink.finish(end, rawBytes, entries);

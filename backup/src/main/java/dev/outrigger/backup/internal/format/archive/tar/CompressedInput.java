@@ -6,7 +6,7 @@ import java.io.IOException;
 /** The compressed data of a tar, from one file or from pieces. Not thread-safe. */
 public abstract class CompressedInput extends BlockInputStream {
 
-    /** Throws the failure of the store again, if it has failed. The decoders above it hide whose failure it was. */
+    /** Rethrows the store's failure, if there was one. The decoders that read this stream hide where a failure came from. */
     public abstract void rethrowFailure() throws IOException;
 
     /** Compares length and hash of the stored bytes with the expected ones. Called at the end. */

@@ -36,7 +36,6 @@ public record Compression(int level, int workers) {
         return Math.max(MIN_WINDOW_LOG, Math.min(needed, level < WIDE_WINDOW_LEVEL ? 21 : 23));
     }
 
-    /** Returns the same level with another number of workers. */
     public Compression withWorkers(int count) {
         return new Compression(level, count);
     }

@@ -135,7 +135,7 @@ public final class TarHeader {
         return new TarEntry(new String(block, 0, nameLength(), US_ASCII), false, octal(SIZE_OFFSET, SIZE_LENGTH));
     }
 
-    /** Returns the length of the text that follows, if the header introduces a text about the next entry. */
+    /** Returns the length of the PAX records or the long name that follow this header. */
     long textBytes() throws CorruptArchiveException {
         return octal(SIZE_OFFSET, SIZE_LENGTH);
     }

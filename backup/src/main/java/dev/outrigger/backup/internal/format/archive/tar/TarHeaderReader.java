@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TarHeaderReader {
 
-    /** The maximum length of the text about an entry: names, times, attributes. */
+    /** The maximum length of an extended header, which has the names, times and attributes of an entry. */
     static final int MAX_TEXT_BYTES = 1 << 20;
 
     private final DecompressedInput raw;
@@ -51,7 +51,7 @@ final class TarHeaderReader {
         };
     }
 
-    /** Reads a header about an entry, its text, and the header of the entry. */
+    /** Reads an extended header (PAX or long name), its content, and the header of the entry that it describes. */
     private byte[] readExtendedHeader(byte[] block, TarHeader header) throws IOException {
         long length = header.textBytes();
         if (length > MAX_TEXT_BYTES) {

@@ -13,7 +13,7 @@ public interface TarSink {
 
     void endEntry(byte[] padding) throws IOException;
 
-    /** Tells that the data on one side of this place changes with each backup, and that on the other side may not. */
+    /** Marks a boundary between metadata, which changes with each backup, and file data, which may stay the same. */
     default void separate() throws IOException {}
 
     /**
