@@ -6,13 +6,13 @@ import java.util.List;
 /** The tables that a job has closed, and that the host has failed to open since. Safe for use by many threads. */
 public interface ClosedTables {
 
-    /** Returns for clients what has closed each table, sorted by table. */
+    /** Returns the reason why each table is closed, sorted by table. Clients may read the texts. */
     List<String> reasons();
 
-    /** Tells whether the host has a table beside these. Reads the disk, and calls the host. */
+    /** Tells whether the host has a table other than the closed ones. Reads the disk, and calls the host. */
     boolean hasOtherTable();
 
-    /** Says that these tables are the source or the target of a node. No other node reports them from now on, even after that one has closed. */
+    /** Marks these tables as the source or target of one node. From now on no other node reports them, even after that node has closed. */
     void claim();
 
     boolean isClaimed();
@@ -20,12 +20,12 @@ public interface ClosedTables {
     /** Tells whether nobody watches and no table is closed. */
     boolean isUnused();
 
-    /** Replaces the listener for changes of {@link #reasons}, and resumes the tries if they were stopped. */
+    /** Replaces the listener for changes of {@link #reasons}, and resumes the attempts to reopen tables if they were stopped. */
     void watch(Runnable listener);
 
-    /** Removes a listener and stops the tries, unless another listener has replaced it. */
+    /** Removes a listener and stops the attempts to reopen tables, unless another listener has replaced it. */
     void unwatch(Runnable listener);
 
-    /** Ends the tries for a table that is open or dropped. Does not wait for the host. */
+    /** Stops trying to reopen a table, because it is open or was dropped. Does not wait for the host. */
     void remove(TableName table);
 }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 public record DirectorySchema(
         List<String> emptyDirectories, Optional<TableFileModes> fileModes, Optional<TableFileModes> directoryModes) {
 
-    /** So that the metadata of the table stays below its limit, whatever the characters are. */
+    /** Keeps the metadata of the table below its size limit, however many bytes each character takes. */
     private static final int MAX_CHARACTERS = 2 << 20;
 
     /** Always the first field: all releases tell this schema from those of other sources by it. */

@@ -11,15 +11,15 @@ import java.util.Set;
 public interface FilesAtStart {
 
     /**
-     * Returns the tables that had files; empty if a node has already taken note of this start.
+     * Returns the tables that had files at the start; empty if a node has already recorded this start.
      *
-     * @param reserved the state directory and the directories with backups. What contains one of them is no table
+     * @param reserved the state directory and the directories with backups. An entry that contains one of them is not a table
      */
     Optional<Set<TableName>> found(List<Path> reserved);
 
     /** Returns the tables that have files now. */
     Set<TableName> filled(List<Path> reserved) throws IOException;
 
-    /** Says that the node has stored what it needs to know of this start. */
+    /** Discards what was found at this start. Called after the node has stored what it needs of it. */
     void forget() throws IOException;
 }

@@ -6,19 +6,18 @@ import java.util.concurrent.Callable;
 /** Records when one job pauses the host, so that the liveness checks of its node are excused. Safe for use by many threads. */
 public final class HostPauseRecorder {
 
-    /** By thread, since nothing else leads from a job through a wrapper of the host to its tables. Set only while a job runs. */
+    /** Thread-local, because a job cannot pass its recorder to tables that the host has wrapped. Set only while a job runs. */
     private static final ThreadLocal<HostPauseRecorder> CURRENT = new ThreadLocal<>();
 
     private final Pauses pauses;
     private final Pauses.Job job;
 
-    /** @param pauses those of the node that runs the job */
     public HostPauseRecorder(Pauses pauses, Pauses.Job job) {
         this.pauses = pauses;
         this.job = job;
     }
 
-    /** Returns those of the job that this thread runs. Without one, the host has paused itself, and no monitor reads the result. */
+    /** Returns the recorder of this thread's job. Outside a job the host pauses itself, and gets a recorder that no monitor reads. */
     public static HostPauseRecorder current() {
         HostPauseRecorder current = CURRENT.get();
         return current != null ? current : new HostPauseRecorder(new Pauses(), new Pauses.Job("no job", ""));

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * The layout of a host that implements the SPI itself. It may wrap a {@link TableLayoutOwner}, which must not take the backups for a table
- * either. So questions about paths go to all that are open in this process; each cares only for its own directory. Safe for use by many threads.
+ * The layout of a host that implements the SPI itself. Such a host may wrap a {@link TableLayoutOwner}, which must not mistake backups for a table.
+ * So calls about paths go to all open layouts of this process, and each answers only for its own directory. Safe for use by many threads.
  */
 public final class OpenLayouts implements TableLayout {
 
-    /** Static, since nothing leads from a wrapper to what it wraps. */
+    /** Static, because the library cannot find out which layout a host has wrapped. */
     public static final OpenLayouts OF_PROCESS = new OpenLayouts();
 
     /** Weak, since a host need not close them. Guarded by this. */
@@ -59,7 +59,7 @@ public final class OpenLayouts implements TableLayout {
         all().forEach(layout -> layout.reserveFile(file));
     }
 
-    /** Returns those of the tables that no node uses yet. */
+    /** Returns the marker files of the tables that no node uses yet. */
     @Override
     public List<RestoreMarkerFile> markerFiles() throws IOException {
         List<RestoreMarkerFile> files = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class OpenLayouts implements TableLayout {
         return files;
     }
 
-    /** Returns those of the tables that no node uses yet. */
+    /** Returns the files at the start for each layout that no node uses yet. */
     @Override
     public List<FilesAtStart> filesAtStart() {
         return all().stream()
@@ -80,7 +80,7 @@ public final class OpenLayouts implements TableLayout {
                 .toList();
     }
 
-    /** Returns those that the host may wrap. They can still turn out to be those of another node. */
+    /** Returns the closed tables of the unused layouts, which the host may wrap. They can still turn out to belong to another node. */
     @Override
     public List<ClosedTables> closedTables() {
         return all().stream()

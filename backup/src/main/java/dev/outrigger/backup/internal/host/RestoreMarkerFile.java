@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The place of the {@linkplain ToolRestore marker} of a restore. Follows no link.
+ * The file that holds the {@linkplain ToolRestore marker} of a restore. Symbolic links are not followed.
  *
- * @param directory of the table; it may not exist, or be no directory
+ * @param directory the table's path, which may be missing or may not be a directory
  */
 public record RestoreMarkerFile(TableName table, Path directory) {
 
@@ -35,7 +35,7 @@ public record RestoreMarkerFile(TableName table, Path directory) {
         }
     }
 
-    /** Leaves only the id of the restore. In place, since that needs no space, and no crash leaves another file in the table. */
+    /** Truncates the marker to the id of the restore. Works in place, so it needs no disk space, and a crash leaves no extra file in the table. */
     public void cutTo(String restore) throws IOException {
         try (FileChannel file = FileChannel.open(path(), WRITE, NOFOLLOW_LINKS)) {
             file.truncate(restore.getBytes(UTF_8).length).force(true);

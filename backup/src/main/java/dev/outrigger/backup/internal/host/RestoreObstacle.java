@@ -11,7 +11,7 @@ import dev.outrigger.text.Sentences;
  */
 public record RestoreObstacle(String cause, String remedy) {
 
-    /** Creates one whose cause ends with a clause, such as "it is a mount point". */
+    /** Creates an obstacle whose cause ends with a clause, such as "it is a mount point". */
     public static RestoreObstacle of(TableName table, String since, String remedy) {
         return new RestoreObstacle(
                 "Table " + TableException.quoted(table.value()) + " cannot be replaced, since " + since, remedy);

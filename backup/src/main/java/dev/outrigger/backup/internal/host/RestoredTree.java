@@ -26,8 +26,8 @@ import java.util.Optional;
 /**
  * Completes the staged files of a table while no other user can reach them: adds the empty directories, and sets the modes.
  *
- * <p>The files were created with all that the group may get, within the umask. Here the group loses what it did not have in the backup,
- * or does not have in the table that is replaced. The owner gets the recorded permissions, or else those of the replaced file. It can always
+ * <p>The files were created with all permissions that the group may get under the umask. This class removes those that the group did not have in the
+ * backup, or does not have in the table that is replaced. The owner gets the recorded permissions, or else those of the replaced file. It can always
  * read a file and change a directory, since the node must back them up, move them and delete them.
  *
  * <p>A second run changes nothing. Used by one thread, once.

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.host;
 
-/** Thrown while a file of a snapshot is read that the host has changed since. The next snapshot of the table does not depend on the host. */
+/** Thrown on reading a snapshot's file that the host has changed since the snapshot. The table's next snapshot does not depend on the host. */
 public final class StaleSnapshotException extends TableException {
 
     private static final long serialVersionUID = 1L;

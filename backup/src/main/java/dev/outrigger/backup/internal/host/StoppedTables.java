@@ -23,7 +23,7 @@ public interface StoppedTables {
     /**
      * Looks at the directory of a builder, which need not exist. Creates nothing.
      *
-     * @param steps is told before each change of the file system
+     * @param steps is called before each change of the file system
      */
     static StoppedTables of(StoppedTablesOwner builder, Consumer<String> steps) throws IOException {
         return builder.finder.find(steps);
@@ -48,13 +48,13 @@ public interface StoppedTables {
     /** Lists the tables, including those that an interrupted restore of the node was about to put in place. */
     List<TableName> tables() throws IOException;
 
-    /** Records which tables have files now, so that the node learns of an empty directory although a restore fills it. */
+    /** Records which tables have files now, so that the node later learns that the directory was empty, even if a restore has filled it. */
     void recordFiles() throws IOException;
 
     /** Returns the directory of a table, which may not exist. */
     Path directory(TableName table) throws TableException;
 
-    /** Says what would prevent that a table is put in place under this name. */
+    /** Returns why a table could not be put in place under this name; empty if it could. */
     Optional<String> whyNotRestorable(TableName table) throws IOException;
 
     /** Tells whether a restore has put a table in place. */

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * Leads the backup tool from a builder to the {@link StoppedTables} of its directory. A class, since the methods of an interface would be
- * public API of its subclasses.
+ * Gives the backup tool the {@link StoppedTables} of a builder's directory. It is a class, since the methods of an interface would be public API of
+ * its subclasses.
  */
 public abstract class StoppedTablesOwner {
 
@@ -19,7 +19,7 @@ public abstract class StoppedTablesOwner {
     @FunctionalInterface
     public interface Finder {
 
-        /** Returns its tables, which tell {@code steps} before each change of the file system. */
+        /** Returns the tables of the directory. They call {@code steps} before each change of the file system. */
         StoppedTables find(Consumer<String> steps) throws IOException;
     }
 }

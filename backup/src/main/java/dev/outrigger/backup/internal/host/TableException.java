@@ -15,7 +15,7 @@ public class TableException extends IOException {
     /** What helps if Java cannot convert the name of a file. */
     public static final String USE_UTF_8 = "Start the process with LC_ALL=C.UTF-8";
 
-    /** What helps if only the exception tells what is wrong. Its text is not for clients. */
+    /** The remedy if only an exception tells what is wrong, because clients must not see the exception's text. */
     public static final String SEE_LOG =
             "The node's log has the error. If it comes from the application's code, pass it on to its developer.";
 
@@ -36,16 +36,16 @@ public class TableException extends IOException {
         super(message, cause);
     }
 
-    /** Returns the message of this type of exception, and another text for all others, whose messages may have paths or secrets. */
+    /** Returns the message of a {@code TableException}, or {@code otherwise} for other failures, whose messages may contain paths or secrets. */
     public static String describe(Throwable failure, String otherwise) {
         return failure instanceof TableException ? String.valueOf(failure.getMessage()) : otherwise;
     }
 
     /**
-     * Returns the message of this type of exception. For any other, it names the cause in our words if that is an error of a disk or
-     * a connection, and leads to the log otherwise.
+     * Returns the message of a {@code TableException}. For another failure, returns our own description if it is a disk or connection error, and
+     * otherwise refers to the log.
      *
-     * @param what has failed, such as "Cannot back up table orders"
+     * @param what says what has failed, such as "Cannot back up table orders"
      */
     public static String explain(String what, Throwable failure) {
         IoCause cause = IoCause.of(failure);

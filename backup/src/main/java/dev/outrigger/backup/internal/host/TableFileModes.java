@@ -60,7 +60,7 @@ public final class TableFileModes {
     /** Collects modes during a snapshot. Used by one thread. */
     public static final class Recorder {
 
-        /** So that the metadata of the table stays below its limit, with the names of files, directories and empty directories. */
+        /** Keeps the table's metadata below its size limit. It must hold the names of files, of directories and of empty directories. */
         private static final int MAX_CHARACTERS = 1 << 20;
 
         private final Map<Integer, List<String>> namesByMode = new TreeMap<>();
@@ -79,8 +79,8 @@ public final class TableFileModes {
         }
 
         /**
-         * Lists the names of the rarest modes. If several modes are left, they become one that the owner can use as before, and that
-         * gives the group only what all of them gave.
+         * Writes the file names for the rarest modes, as far as they fit. The remaining modes are merged into the default mode: the owner gets the
+         * union of their permissions, and the group gets the intersection.
          */
         void write(JsonWriter json, String field) {
             if (namesByMode.isEmpty()) {

@@ -29,7 +29,7 @@ public interface TableLayout {
     /** Says that a file beside the reserved directories is no data of the host. Neither are the hidden files beside it. */
     default void reserveFile(Path file) {}
 
-    /** Returns the table that contains a location. That can be, since a root may contain the tables. The table may not exist yet. */
+    /** Returns the table that contains a location. This is possible, since a root may contain the tables. The table may not exist yet. */
     default Optional<TableName> tableAround(Location location) throws IOException {
         return location instanceof FileLocation file ? tableAround(file.directory()) : Optional.empty();
     }
@@ -44,7 +44,7 @@ public interface TableLayout {
         return Optional.empty();
     }
 
-    /** Says what would prevent that a restore puts a table in place under this name. */
+    /** Returns why a restore could not put a table in place under this name; empty if it could. */
     default Optional<String> whyNotRestorable(TableName table) throws IOException {
         return Optional.empty();
     }
@@ -69,12 +69,12 @@ public interface TableLayout {
         return List.of();
     }
 
-    /** Names what a restore would remove with a table, although backups leave it out. */
+    /** Names the files that backups leave out, and that a restore would therefore remove for good when it replaces the table. */
     default Optional<String> wouldRemove(TableName table) throws IOException {
         return Optional.empty();
     }
 
-    /** Names what backups leave out of a table that a restore has replaced, until that table is dropped. */
+    /** Names the files that backups leave out of a table that a restore has replaced. Works only until the replaced table is dropped. */
     default Optional<String> removes(RestoreId restore, TableName table) throws IOException {
         return Optional.empty();
     }

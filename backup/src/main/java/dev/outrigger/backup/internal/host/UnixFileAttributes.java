@@ -71,8 +71,8 @@ public record UnixFileAttributes(Object identity, int mode, int group, int names
     }
 
     /**
-     * Returns the permissions of the owner and of a group, and the sticky bit of a directory. A restore gives all files one group, which
-     * must not get the permissions of another one.
+     * Returns the permissions of the owner and of {@code otherGroup}, and the sticky bit of a directory. A restore gives all files the same group,
+     * which must not inherit the permissions of a different group.
      */
     public int modeFor(int otherGroup) {
         int ofGroup = otherGroup == group ? mode & GROUP : (mode & OTHERS) << 3;

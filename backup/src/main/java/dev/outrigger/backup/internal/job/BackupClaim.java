@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * What restores must know of an unfinished backup: a document in the plan store, under a name that earlier versions ignore.
  *
  * @param version in the plan store
- * @param member that has the job; empty on a single node
+ * @param member the member that runs the job; empty on a single node
  * @param tables empty for all tables
  * @param isRequested whether an operator wants this backup, so that later restores wait for it
  * @param after the restores that were requested before it
@@ -99,19 +99,19 @@ public record BackupClaim(
         return !precedes(plan) && shared(plan).anyMatch(table -> !table.isDone(any -> true));
     }
 
-    /** Tells whether a restore spoils the backup. One that should have waited does so if an earlier version has run it. */
+    /** Tells whether a restore invalidates the backup. Even a restore that should have waited can do so, if an earlier version runs it. */
     boolean isOvertakenBy(RestorePlan plan) {
         return (precedes(plan) || passed.contains(plan.restore()))
                 ? mayBeChangedBy(plan)
                 : state == State.BEGUN && yieldsTo(plan);
     }
 
-    /** Tells whether any restore spoils the backup. Of one that it has passed, only the plan shows that it has replaced nothing. */
+    /** Tells whether any restore invalidates the backup. A passed restore whose plan is gone does, since it may have replaced a table. */
     boolean isOvertaken(List<RestorePlan> unfinished) {
         return !ids(unfinished).containsAll(passed) || unfinished.stream().anyMatch(this::isOvertakenBy);
     }
 
-    /** Tells whether the backup may begin while a restore is stalled. An operator's may not, since it could not begin again. */
+    /** Tells whether the backup may begin while a restore is stalled. An operator's backup may not, since it is not repeated if overtaken. */
     boolean mayPass(RestorePlan plan) {
         return !isRequested && !mayBeChangedBy(plan);
     }

@@ -55,7 +55,7 @@ public final class BackupRestoreOrder {
     /** The backups that an earlier version has begun without a claim. They continue after the upgrade. */
     private final Set<TaskId> inherited = ConcurrentHashMap.newKeySet();
 
-    /** The restores that any thread has first seen after the claim of a job. A slower thread may see some that were requested later. */
+    /** For each job, the restores in the first listing after its claim. Only the first counts, since a slower thread may see later restores. */
     private final Map<TaskId, Set<RestoreId>> firstSeen = new ConcurrentHashMap<>();
 
     /** @param self returns the address by which others know this node, if there are others */
@@ -76,10 +76,10 @@ public final class BackupRestoreOrder {
     }
 
     /**
-     * Says that the tables were replaced or lost while the node was stopped, after some of its backups were requested. These do not commit.
-     * Called before the node takes requests and runs jobs.
+     * Revokes the backups that were requested before the tables were replaced or lost while the node was stopped. They will not commit. Called before
+     * the node takes requests and runs jobs.
      *
-     * @return whether that is stored. Otherwise it holds in this process, which stores it before a backup reads a table
+     * @return whether the revocation is stored. If not, it still applies in this process, which stores it before a backup reads a table
      */
     public boolean tablesReplacedFor(Predicate<TaskId> isEarlier) {
         unfinishedBackups().map(Task::id).filter(isEarlier).forEach(revoked::add);
@@ -108,7 +108,7 @@ public final class BackupRestoreOrder {
         }
         List<BackupClaim> own = (unclaimed.isEmpty() ? found : claims.list())
                 .stream().filter(this::isOwn).toList();
-        // After the claims, or a backup that has just begun could be compared with the restore before it.
+        // Read after the claims, or a backup that has just begun could be compared with the restore before it.
         List<RestorePlan> restores = own.isEmpty() ? List.of() : restores();
         for (BackupClaim claim : own) {
             update(claim, restores);
@@ -140,7 +140,7 @@ public final class BackupRestoreOrder {
         }
     }
 
-    /** Tells whether this node has the job of a claim, or has lost it. */
+    /** Tells whether a claim belongs to this node, even if the node has lost the record of its job. */
     public boolean isOwn(BackupClaim claim) {
         return claim.member().equals(self.get())
                 || self.get().isEmpty()
@@ -171,7 +171,7 @@ public final class BackupRestoreOrder {
         return firstSeen.computeIfAbsent(job, any -> BackupClaim.ids(restores));
     }
 
-    /** Revokes the claim of a backup that a restore has spoiled. Other restores may wait for that backup, which will save nothing. */
+    /** Revokes the claim of a backup that a restore has overtaken. Other restores may wait for that backup, which will save nothing. */
     void revokeOvertaken(BackupClaim claim) throws IOException {
         spareUnsavedTables(
                 claim,
@@ -180,7 +180,7 @@ public final class BackupRestoreOrder {
         claims.revoke(claim.job());
     }
 
-    /** Fails the tables of waiting restores that a backup should have saved. Comes before the end of the claim, which releases them. */
+    /** Keeps waiting restores from replacing tables that a backup has failed to save. Must run while the claim still holds them back. */
     private void spareUnsavedTables(BackupClaim claim, Predicate<TableName> isUnsaved, List<RestorePlan> restores)
             throws IOException {
         String reason = "The table was left alone, since " + claim.describe() + " has failed to back it up."
@@ -238,8 +238,8 @@ public final class BackupRestoreOrder {
     }
 
     /**
-     * Tells whether a restore may get nowhere: a member reports an obstacle, or it waits for a store, perhaps behind a backup. The backup of
-     * another member always counts, since this node cannot see whether that one waits for its store.
+     * Tells whether a restore may be stuck: a member reports an obstacle, or it waits for a store, perhaps behind a backup. The backup of another
+     * member always counts, since this node cannot see whether that one waits for its store.
      */
     boolean isStalled(RestorePlan plan) throws IOException {
         Optional<BackupClaim> awaited = awaitedBy(plan);
@@ -270,7 +270,7 @@ public final class BackupRestoreOrder {
         }
     }
 
-    /** Removes the claim of a backup whose last attempt ends. If the recorded end of the job matters, {@link #update} does that later. */
+    /** Removes the claim when the last attempt of a backup ends. If it is revoked or a restore waits, {@link #update} removes it later. */
     void release(TaskId job) {
         try {
             Optional<BackupClaim> claim = claims.read(job).filter(found -> found.state() != State.REVOKED);

@@ -156,7 +156,7 @@ public final class BackupService {
     private BackupId unused(BackupId clientId, Location location, BackupRepository repository)
             throws IOException, RejectedRequestException {
         StoredManifests manifests = repository.manifests();
-        // Most ids are new, which one round of requests shows. Only the lock of the job decides.
+        // One round of requests shows that an id is new, as most are. Only the job's lock reserves the id.
         ParallelResult<BackupId> latest = new ParallelResult<>(() -> manifests.latest(clientId));
         ParallelResult<Boolean> isLocked =
                 new ParallelResult<>(() -> repository.locks().isLocked(clientId));

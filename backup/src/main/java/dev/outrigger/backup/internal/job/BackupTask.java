@@ -43,7 +43,7 @@ public final class BackupTask extends JobAttempt {
     private final BackupTurn turn;
 
     /**
-     * @param guard empty if backups in clear are always allowed
+     * @param guard empty if unencrypted backups are always allowed
      * @param whyLate empty unless the schedule no longer lets this backup begin
      */
     public BackupTask(
@@ -128,7 +128,7 @@ public final class BackupTask extends JobAttempt {
         } catch (BackupConflictException e) {
             throw failed(SavedOutcome.conflict(), String.valueOf(e.getMessage()));
         } catch (StoreException e) {
-            // Without memory, the lists of files in the snapshots must go too.
+            // After an OutOfMemoryError the snapshots are closed, to free their lists of files.
             waits = !(e.getCause() instanceof OutOfMemoryError) && !isFinal(e);
             throw e;
         } finally {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The part of one backup attempt in the {@link BackupRestoreOrder}: it waits for restores, and goes on only while it has its claim. */
+/** Applies the {@link BackupRestoreOrder} to one backup attempt, which waits for restores and continues only while its claim is valid. */
 final class BackupTurn implements RestoreFence {
 
     private final BackupRestoreOrder order;

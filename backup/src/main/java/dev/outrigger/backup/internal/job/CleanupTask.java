@@ -61,7 +61,7 @@ public final class CleanupTask extends StoredBackupTask {
             }
             summary.recordLongestRestore(
                     maintenance.markerCleanup(repository, control).run());
-            // Until this job has ended, the next one is a whole collection: it removes what this one leaves.
+            // Without this entry the next cleanup is a full one, which removes what this job leaves if it fails.
             lastCollection = maintenance.lastCollections.remove(request.location());
         }
         Optional<Long> recent = Optional.ofNullable(lastCollection)
@@ -95,7 +95,7 @@ public final class CleanupTask extends StoredBackupTask {
         });
     }
 
-    /** Sweeps only if a backup has expired, or the newest one has left pieces. Other space can wait for a day. */
+    /** Sweeps the series only if a backup has expired, or the newest one has left unused pieces. The rest can wait for the daily cleanup. */
     private CleanupResult finishOwn(
             List<BackupId> expired, Optional<SeriesMarkName.Member> newest, BackupRepository repository)
             throws IOException {

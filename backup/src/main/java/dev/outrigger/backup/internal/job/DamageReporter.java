@@ -28,7 +28,7 @@ public final class DamageReporter implements DamageListener {
     private final Repositories repositories;
     private final BackupMetrics metrics;
 
-    /** One for each location, since it is held while the store is asked. */
+    /** One lock for each location, because a lock is held during requests to the store. */
     private final Map<Location, Object> locks = new ConcurrentHashMap<>();
 
     public DamageReporter(BackupContext context, Repositories repositories, BackupMetrics metrics) {

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * One attempt at a job. This frame decides for all jobs whether another attempt follows, and what the queue is told.
+ * One attempt at a job. This base class decides for all jobs whether another attempt follows, and what the queue is told.
  *
  * <pre>
  *   attempt ──► result, or a failure of its own ───────────────────────────────► ended
@@ -61,7 +61,7 @@ public abstract class JobAttempt {
     /** Releases what the job holds from one attempt to the next. Called last, unless another attempt follows. */
     protected void ended() {}
 
-    /** Runs the attempt. A {@link JobStoppedException} passes: the queue knows why it has asked the job to stop. */
+    /** Runs the attempt. A {@link JobStoppedException} is rethrown: the queue knows why it has asked the job to stop. */
     public final TaskResult run() throws TaskFailure, InterruptedException {
         try {
             return attemptOrCleanUp();
@@ -89,7 +89,7 @@ public abstract class JobAttempt {
         try {
             return attempt();
         } catch (IOException | InterruptedException | RejectedRequestException | RuntimeException | Error e) {
-            // Asked once: the queue leaves the cleanup to an attempt that has seen the cancellation.
+            // Checked only once, because the queue expects an attempt that has seen the cancellation to clean up.
             isLast = control.isCanceled() || isFinal(e);
             Optional<TaskResult> result = isLast ? tryCleanUp(e) : Optional.empty();
             if (result.isEmpty()) {
@@ -162,7 +162,7 @@ public abstract class JobAttempt {
                 : cause.explain(what);
     }
 
-    /** Puts a sentence before the error of a table. Cuts that error first, since the queue would take a third sentence for a detail. */
+    /** Puts a sentence before a table's error. Shortens the error first, or the queue could cut the third sentence as a mere detail. */
     static String withTableError(String sentence, String error) {
         return Sentences.join(sentence, Excerpt.of(error, MAX_TABLE_ERROR_CHARS));
     }

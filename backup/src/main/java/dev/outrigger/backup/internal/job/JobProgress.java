@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 final class JobProgress {
 
-    /** Until then the rate says little, and the remaining time would jump. */
+    /** No remaining time is estimated before this much time has passed, because the estimate would jump. */
     private static final long MIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final LongSupplier nanoTime;

@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 /**
  * What all jobs of a node, and the requests for them, work with.
  *
- * @param hasRate whether the operator has set a rate. Then the speed of other jobs says nothing about that of a restore
+ * @param hasRate whether the operator has set a rate limit. Then the speed of other jobs says nothing about that of a restore
  * @param nanoTime measures how long something takes, whatever the clock shows
  */
 public record JobServices(

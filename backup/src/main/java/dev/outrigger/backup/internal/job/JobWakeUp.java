@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/** Ends the pause of a job as soon as another job of this node is out of its way. */
+/** Resumes a waiting job as soon as another job of this node no longer blocks it. */
 final class JobWakeUp {
 
     private JobWakeUp() {}
 
-    /** Called by an attempt that is about to wait. Holds for that one pause. */
+    /** Resumes {@code waiting} when {@code other} meets the condition. Called by an attempt before it waits, and applies to that wait only. */
     static void after(TaskQueue queue, TaskId waiting, TaskId other, Predicate<Task> isOutOfTheWay) {
         Optional<Long> attempt = queue.find(waiting).map(Task::fencingToken);
         // Neither find nor resume takes a lock of the queue, so a listener may call them.
@@ -30,7 +30,7 @@ final class JobWakeUp {
         try {
             queue.watch(other, OptionalLong.empty(), listener);
         } catch (UnknownTaskException e) {
-            // It has left the history, which the first listener notices.
+            // The other job is no longer in the history. The listener on the waiting job notices that.
         }
     }
 }

@@ -42,7 +42,7 @@ public final class RestoreService {
         this.coordinator = coordinator;
     }
 
-    /** Has restores carried out: by this node, or by all members of a cluster. Safe for use by many threads. */
+    /** Runs restores, either on this node or on all members of a cluster. Safe for use by many threads. */
     public interface Coordinator extends RestorePlanner.LocalShards {
 
         /** Stores a plan, and returns the job that runs or follows it. */
@@ -58,17 +58,10 @@ public final class RestoreService {
      * The result of a dry run.
      *
      * @param estimate how long the restore takes; empty if it would wait, or this process has read nothing comparable at the location
-     * @param warnings for people
      */
     public record CheckedRestore(RestorePreview preview, Optional<Duration> estimate, List<String> warnings) {}
 
-    /**
-     * A submitted restore.
-     *
-     * @param job that runs it
-     * @param tables what the restore will do with each table
-     * @param warnings for people
-     */
+    /** A submitted restore, with what it will do with each table. */
     public record SubmittedRestore(Task job, List<RestoredTable> tables, List<String> warnings) {}
 
     private record Planned(RestorePlanner planner, RestorePlan plan, List<String> warnings) {}
@@ -104,7 +97,7 @@ public final class RestoreService {
         }
     }
 
-    /** @param marked receives the backup before it gets the marker of this restore */
+    /** @param marked collects the id of the backup before the marker of this restore is written */
     private Planned plan(RestoreRequest request, RestoreId restore, Set<BackupId> marked, Runnable unmark)
             throws Exception {
         services.restore().priority().restoreBegins();
@@ -125,7 +118,7 @@ public final class RestoreService {
         }
     }
 
-    /** One at a time, so that two restores cannot plan the same table. Asks no store, since that would hold up those from other locations. */
+    /** Synchronized, so that no two restores plan the same table. Calls no backup store, which could block restores from other locations. */
     private synchronized SubmittedRestore store(Planned planned) throws IOException, RejectedRequestException {
         RestorePlan plan = planned.plan();
         planned.planner().requireNoOtherRestore(plan);

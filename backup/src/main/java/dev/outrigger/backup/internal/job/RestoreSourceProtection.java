@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prevents that a backup is deleted while a restore of this node uses it, from the request until the end of the last attempt. Safe for use by
- * many threads.
+ * Protects a backup from deletion while a restore of this node uses it, from the request until the end of the last attempt. Safe for use by many
+ * threads.
  */
 public final class RestoreSourceProtection {
 
@@ -97,8 +97,8 @@ public final class RestoreSourceProtection {
     }
 
     /**
-     * Ends the protection. If that fails, the next cleanup of this node does it. Tables that exist again do not count as dropped any
-     * more, and may end the note of a replacement.
+     * Ends the protection. If that fails, the next cleanup of this node does it. Tables that exist again do not count as dropped any more, and may
+     * end the replacement notice.
      *
      * @param tables the outcome of the restore
      */

@@ -68,7 +68,7 @@ final class RestoreSpaceCheck {
                                         + " the old table to another volume, and start with backup-paused=true for the restore"));
     }
 
-    /** In a cluster, this node has at least the shards that it has written. */
+    /** Returns the size of the shards that this node has written. A member of a cluster holds at least these. */
     private long bytesHere(ManifestTable table) {
         return table.shards().stream()
                 .filter(shard -> shard.node().equals(services.backup().nodeId()))

@@ -41,7 +41,7 @@ public abstract class RestoreTask extends JobAttempt {
     protected final RestorePlans plans;
     private final Set<String> warnings;
 
-    /** What this attempt has recorded. The task that it began with does not show it. */
+    /** The result that this attempt has saved. {@code control.task()} lacks it, because that is the task as of the start of the attempt. */
     private Optional<RestoreResult> recorded = Optional.empty();
 
     protected RestoreTask(JobServices services, TaskControl control) {
@@ -197,7 +197,7 @@ public abstract class RestoreTask extends JobAttempt {
         }
     }
 
-    /** Returns the failure of a canceled restore that cannot be settled. The queue would end it as canceled. */
+    /** Returns the failure of a canceled restore that cannot be settled. Without it, the queue would end the job as canceled. */
     protected static TaskFailure canceledTooLate(String reason, Throwable cause) {
         return TaskFailure.terminal(
                 Sentences.join("The restore could not be canceled cleanly, so tables may still be restored", reason),

@@ -58,7 +58,7 @@ public final class RestoreWarningStatus {
         return warnings;
     }
 
-    /** Goes back to the last backup of all tables. A table that is not in that one is gone. */
+    /** Collects warnings back to the last backup of all tables. Tables that only older backups contain no longer exist. */
     private static List<String> collect(List<Task> newestFirst) {
         List<String> found = new ArrayList<>();
         Set<String> seenTables = new HashSet<>();

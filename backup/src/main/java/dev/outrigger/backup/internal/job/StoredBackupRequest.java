@@ -26,7 +26,7 @@ public sealed interface StoredBackupRequest {
     /** Everything at a location, in a cleanup that no operator has requested. Releases before 0.5.0 read it as {@link All}. */
     record Routine(Location location) implements StoredBackupRequest {}
 
-    /** A backup of this node has just ended. The backups of its writer are enough, if all were looked at lately. */
+    /** The cleanup after a backup of this node. It examines only this writer's backups, if a recent cleanup has examined all. */
     record AfterBackup(Location location) implements StoredBackupRequest {}
 
     /** One backup. */

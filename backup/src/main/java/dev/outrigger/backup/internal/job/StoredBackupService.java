@@ -46,7 +46,7 @@ public final class StoredBackupService {
 
     private static final Duration CLEANUP_DELAY = Duration.ofSeconds(30);
 
-    /** When this process has last looked at all backups of a location, in nanoseconds. */
+    /** When this process began its last full cleanup of each location, in nanoseconds of the monotonic clock. */
     final Map<Location, Long> lastCollections = new ConcurrentHashMap<>();
 
     final SweepReadPolicy.History sweeps = new SweepReadPolicy.History();
@@ -70,7 +70,7 @@ public final class StoredBackupService {
         }
     }
 
-    /** Lists for a client, who must not hang with the store. */
+    /** Lists backups with a timeout, so that a client's request does not hang if the store does. */
     public BackupPage listOnRequest(Location location, int limit, Optional<String> cursor)
             throws IOException, RejectedRequestException {
         return services.repositories()
@@ -206,8 +206,8 @@ public final class StoredBackupService {
     /**
      * Submits a job that deletes backups of one writer, except those that are begun later.
      *
-     * @param own whether that may be the writer of this node
-     * @throws RejectedRequestException with {@code CONFLICT} if it is, but may not be
+     * @param own whether the selection may name this node's own writer
+     * @throws RejectedRequestException with {@code CONFLICT} if it names that writer and {@code own} is false
      */
     public Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
             throws IOException, RejectedRequestException {
@@ -253,7 +253,7 @@ public final class StoredBackupService {
         submitOnce(new StoredBackupRequest.Routine(location).encode());
     }
 
-    /** Submits a job that applies the retention rule of a location and looks at the backup's series, if there is either and none is pending. */
+    /** Submits the cleanup that follows a backup, if the backup is incremental or the location has a retention rule, unless one is pending. */
     void submitAfterBackup(Location location, boolean isIncremental) {
         if (isIncremental || services.policies().retention(location).isPresent()) {
             submitOnce(new AfterBackup(location).encode());

@@ -20,7 +20,7 @@ abstract class StoredBackupTask extends JobAttempt {
         this.request = StoredBackupRequest.decode(task.task().payload());
         this.context = services.backup();
         this.summary = services.metrics().at(request.location());
-        // A cleanup loses nothing by another attempt.
+        // A cleanup does not retry requests during an outage, because it loses no work by starting a new attempt.
         if (!task.task().type().equals(CleanupTask.TYPE)) {
             control.retryDuring(services.outages());
         }

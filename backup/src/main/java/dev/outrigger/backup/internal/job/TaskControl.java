@@ -132,7 +132,7 @@ public final class TaskControl implements JobControl {
         try {
             report.run();
         } catch (JobStoppedException e) {
-            // Another worker has the job. The wait ends when it asks whether to stop.
+            // Another worker has taken over the job. This attempt stops waiting at its next check for a stop request.
         }
     }
 
@@ -233,7 +233,6 @@ public final class TaskControl implements JobControl {
         location.recordRead(bytes, Duration.ofNanos(System.nanoTime() - startedAt), isRestore);
     }
 
-    /** Tells whether the job was canceled. */
     public boolean isCanceled() {
         return stopRequest().equals(Optional.of(Reason.CANCELED));
     }

@@ -37,11 +37,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Proves that a backup can be restored: tests the restore of its tables, one at a time. If the host cannot open a table beside the live
- * ones, verifies the backup instead.
+ * Runs the test restore of a backup, one table at a time. If the host cannot open a table beside the live ones, verifies the backup instead.
  *
- * <p>Nothing of an attempt is used by the next one, so an interrupted test restore begins again. A restore interrupts it. A failure concerns
- * neither the readiness of the node nor other jobs.
+ * <p>Nothing of an attempt is used by the next one, so an interrupted test restore begins again. A restore interrupts it. A failure concerns neither
+ * the readiness of the node nor other jobs.
  */
 public final class TestRestoreTask extends StoredBackupTask {
 
@@ -201,7 +200,7 @@ public final class TestRestoreTask extends StoredBackupTask {
         return result(backup, BY_RESTORE, compared);
     }
 
-    /** Names all that is archived at once. */
+    /** Checks all tables before the first download, so that one error covers all files that are in cold storage. */
     private void requireNotArchived(List<ManifestTable> tables, BackupRepository repository) throws IOException {
         try {
             repository.statReadable(
@@ -211,7 +210,7 @@ public final class TestRestoreTask extends StoredBackupTask {
         }
     }
 
-    /** Returns the tables that a restore would not skip. Fails where that would fail, which shows only when it replaces a table. */
+    /** Returns the tables that a real restore would not skip. Throws if it could not replace one, which a test restore would not notice. */
     private List<ManifestTable> restorable(List<ManifestTable> tables) throws IOException, RejectedRequestException {
         TableLayout layout = TableLayout.of(context.source());
         List<ManifestTable> restorable = new ArrayList<>();
@@ -251,7 +250,7 @@ public final class TestRestoreTask extends StoredBackupTask {
         }
     }
 
-    /** Returns the complete tables. A host that cannot open them should find out with little data. */
+    /** Returns the complete tables, smallest first, so that little is downloaded if the host turns out to be unable to open them. */
     private static List<ManifestTable> smallestFirst(Manifest backup) {
         return backup.completedTables().stream()
                 .sorted(Comparator.comparingLong(ManifestTable::rawBytes))

@@ -100,7 +100,7 @@ public final class VerifyTask extends StoredBackupTask {
         }
     }
 
-    /** The first attempt saves when it began. An operator's retry drops that, since files may have been repaired. */
+    /** Resumes from the start time that the first attempt has saved. An operator's retry starts over, since files may have been repaired. */
     private VerifyAll.Result runOrResume(VerifyAll verifyAll) throws IOException {
         Instant now = context.clock().instant();
         Optional<String> began = control.task().saved();

@@ -26,7 +26,7 @@ public final class WaitingBackupSnapshots implements AutoCloseable {
         return kept == null ? new BackupSnapshots(space.newShare(this::release)) : kept;
     }
 
-    /** Keeps the snapshots for the next attempt. Closes them if they hold too much; that is checked after each attempt. */
+    /** Keeps the snapshots for the next attempt. Closes them if they hold too much disk space; that is checked after each attempt. */
     void keep(TaskId job, BackupSnapshots taken) {
         if (taken.space().mayKeep(job) && add(job, taken)) {
             return;

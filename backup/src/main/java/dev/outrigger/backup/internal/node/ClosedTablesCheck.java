@@ -66,12 +66,12 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
                 : HealthResult.unhealthy(describe(reasons)).withAction(ACTION);
     }
 
-    /** Ends the tries for a table. */
+    /** Stops trying to reopen a table that was dropped. */
     public void tableDropped(TableName table) {
         watched().forEach(tables -> tables.remove(table));
     }
 
-    /** Ends all tries. */
+    /** Stops trying to reopen tables. */
     @Override
     public void close() {
         watched().forEach(tables -> tables.unwatch(listener));

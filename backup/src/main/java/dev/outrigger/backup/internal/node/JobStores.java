@@ -65,7 +65,7 @@ public record JobStores(
         }
     }
 
-    /** Every release has left a lock file there. */
+    /** Tells whether a node has used the task directory before. Every release leaves at least a lock file there. */
     private static boolean isUsed(Path tasks) {
         try (Stream<Path> files = Files.list(tasks)) {
             return files.findAny().isPresent();
@@ -76,7 +76,7 @@ public record JobStores(
         }
     }
 
-    /** The host cannot catch an exception of a package that is not exported. */
+    /** Converts a failure to an {@link IOException}, because the host cannot catch an exception from a package that is not exported. */
     private static TaskStore openTasks(Path directory) throws IOException {
         try {
             return FileTaskStore.open(directory);
@@ -85,7 +85,7 @@ public record JobStores(
         }
     }
 
-    /** The last step of closing the backups, also after a start that failed. So it waits for their log events too. */
+    /** Also flushes the log, because this is the last step of closing the backups, even after a failed start. */
     @Override
     public void close() {
         tasks.close();

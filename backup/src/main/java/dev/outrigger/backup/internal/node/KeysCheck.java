@@ -18,7 +18,7 @@ public final class KeysCheck implements HealthCheck {
 
     public static final String NAME = "backup-keys";
 
-    /** The timeout is longer than that of reading a file, whose message names the file. */
+    /** The timeout is longer than the one for reading a key file, so that the check reports that error, which names the file. */
     public static final CheckOptions OPTIONS =
             CheckOptions.readiness().nonCritical().timeout(Duration.ofSeconds(15));
 

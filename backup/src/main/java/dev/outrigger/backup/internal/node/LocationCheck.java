@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * The check {@code backup-locations}: tells whether a backup could be written now, before the first one needs it. Not critical, since the node
- * serves its data all the same. Each call starts the {@linkplain LocationWriteCheck trials} that are due. Safe for use by many threads.
+ * The check {@code backup-locations}: tells whether a backup could be written now, before the first one needs it. Not critical, since the node serves
+ * its data all the same. Each call starts the {@linkplain LocationWriteCheck tests} that are due. Safe for use by many threads.
  */
 public final class LocationCheck implements HealthCheck {
 
@@ -27,7 +27,7 @@ public final class LocationCheck implements HealthCheck {
 
     public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
 
-    /** Enough for a directory, and well below the timeout of the check. The next call has the result of a slower trial. */
+    /** How long a call waits for the tests: enough for a directory, and well below the check's timeout. The next call reports slower tests. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
     private final List<LocationWriteCheck> trials;
@@ -88,7 +88,7 @@ public final class LocationCheck implements HealthCheck {
     }
 
     /**
-     * Ends the trials. One that is about to end may remove its files first.
+     * Ends the tests. A test that is about to end may remove its files first.
      *
      * @param closeStores ends requests that hang
      */

@@ -22,9 +22,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Tries one location again and again in the background, since a disk or a store may hang. Safe for use by many threads.
+ * Tests one location regularly. The tests run in the background, since a disk or a store may hang. Safe for use by many threads.
  *
- * <p>The first trial writes, and so does each one after a failure of a trial, a backup or a request. All others only read.
+ * <p>The first test writes, and so does each test after a failed test, backup or request. All other tests only read.
  */
 final class LocationWriteCheck {
 
@@ -33,10 +33,10 @@ final class LocationWriteCheck {
     static final Duration INTERVAL = Duration.ofMinutes(5);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
 
-    /** A trial that takes longer counts as failed until it ends. */
+    /** A test that takes longer counts as failed until it ends. */
     static final Duration MAX_DURATION = Duration.ofSeconds(15);
 
-    /** Our words for these causes say less than the exception. */
+    /** The causes for which the exception is logged too, because it says more than our own message. */
     private static final Set<IoCause> NEED_DETAILS = Set.of(IoCause.UNKNOWN, IoCause.UNTRUSTED, IoCause.TLS);
 
     /** Causes can form a cycle. */
@@ -57,11 +57,11 @@ final class LocationWriteCheck {
     private Optional<UsedLocations.Write> knownWrite = Optional.empty();
     private boolean requestFailed;
 
-    /** Whether a failed request was the reason for the latest trial. */
+    /** Whether a failed request was the reason for the latest test. */
     private boolean afterRequest;
 
     /**
-     * The result of a trial.
+     * The result of a test.
      *
      * @param failure why no backup can be written, or read; for clients
      * @param warnings what works, but costs money
@@ -102,7 +102,7 @@ final class LocationWriteCheck {
         requestFailed = true;
     }
 
-    /** Starts a trial if one is due. A backup or a request that contradicts the last trial makes the next one due. */
+    /** Starts a test if one is due. A backup or a request that contradicts the last test makes the next one due. */
     synchronized void startIfDue() {
         if (call.isRunning()) {
             return;
@@ -129,7 +129,7 @@ final class LocationWriteCheck {
 
     private enum Depth {
         READ,
-        /** Shares its probe with the first job. */
+        /** Writes to detect the capabilities of the store, and shares the result with the first job. */
         FIRST_WRITE,
         WRITE
     }
@@ -168,7 +168,7 @@ final class LocationWriteCheck {
         }
     }
 
-    /** Permissions may be granted only below a root. Then the location of the latest backup stands for it. */
+    /** If the store refuses a root, tests the location of the latest backup instead, because permissions may be granted only below the root. */
     private Finding tryHereOrBelow(Depth depth) throws IOException, RejectedRequestException {
         try {
             return tryAt(location, depth);
@@ -220,7 +220,7 @@ final class LocationWriteCheck {
         return finding;
     }
 
-    /** Returns the latest result, or a failure if the running trial hangs. Empty during the first trial. */
+    /** Returns the latest result, or a failure if the running test hangs. Empty during the first test. */
     synchronized Optional<Finding> finding() {
         Optional<Finding> last = call.latest();
         if (call.isRunning()

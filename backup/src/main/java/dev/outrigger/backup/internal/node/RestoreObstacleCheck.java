@@ -19,7 +19,7 @@ final class RestoreObstacleCheck implements HealthCheck {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** The search takes about this part of the time at most, however many tables there are. */
+    /** The search runs for at most about one hundredth of the time, however many tables there are. */
     private static final int SHARE_OF_TIME = 100;
 
     private static final Duration MAX_AGE = Duration.ofMinutes(1);

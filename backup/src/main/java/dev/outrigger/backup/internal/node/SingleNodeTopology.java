@@ -174,7 +174,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
             for (RestorePlan plan : found.plans()) {
                 recover(plan);
             }
-            // So that none waits for its next attempt. An attempt cancels its job too, should this fail.
+            // Cancel superseded restores at once. If this fails, the next attempt of each job cancels it.
             unfinishedJobs()
                     .filter(job -> services.toolRestores().supersede(new RestoreId(job.payload())))
                     .forEach(job -> services.queue().cancel(job.id()));

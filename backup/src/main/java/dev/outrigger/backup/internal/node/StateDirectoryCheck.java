@@ -27,7 +27,7 @@ public final class StateDirectoryCheck implements HealthCheck {
     private final Runnable writable;
 
     /**
-     * @param unreadablePlans returns where they are
+     * @param unreadablePlans returns where the unreadable plans are stored
      * @param writable called each time that the directory can be written
      */
     public StateDirectoryCheck(Path directory, Supplier<List<String>> unreadablePlans, Runnable writable) {

@@ -24,7 +24,6 @@ import java.util.Optional;
 /** All that differs between a node on its own and a member of a cluster. It is chosen once; no other code asks which of them this node is. */
 public interface Topology {
 
-    /** Creates the topology of a node. */
     @FunctionalInterface
     interface Factory {
 
@@ -43,7 +42,7 @@ public interface Topology {
 
     TableWriter tableWriter();
 
-    /** Returns who counts what the job of a backup reports as transferred. */
+    /** Returns the listener that counts the bytes that a backup job transfers. */
     TaskControl.Listener backupTransfers();
 
     TestRestoreTask.TestRestore testRestore();

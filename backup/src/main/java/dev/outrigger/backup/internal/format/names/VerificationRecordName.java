@@ -51,7 +51,7 @@ public record VerificationRecordName(BackupId id, Outcome outcome, Instant time,
         VERIFIED_STORED,
         /** All files are undamaged. */
         VERIFIED,
-        /** The same, and the host has opened the tables in a test restore. */
+        /** All files are undamaged, and the host has opened the tables in a test restore. */
         VERIFIED_BY_RESTORE,
         /** Some files are missing or corrupt. */
         DAMAGED;
@@ -66,7 +66,6 @@ public record VerificationRecordName(BackupId id, Outcome outcome, Instant time,
         }
     }
 
-    /** Returns a new name. */
     public static VerificationRecordName create(BackupId id, Outcome outcome, Instant time, RandomGenerator random) {
         return new VerificationRecordName(id, outcome, time, HexFormat.of().toHexDigits(random.nextLong()));
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * An entry in the index of a writer's backups: an object without content, {@code {writer}~{sequence}~{id}.index}.
  *
- * @param writer in the form for file names
+ * @param writer the writer's name, encoded for file names
  */
 public record WriterIndexEntry(String writer, long sequence, BackupId id) implements RecordName {
 

@@ -98,7 +98,7 @@ public final class BackupMetrics {
             return;
         }
         result.increment().ifPresent(last -> lastIncrements.put(location.toString(), last));
-        // A directory cannot lock, so a backup there hides nothing that is known of a bucket.
+        // A directory has no Object Lock, so a backup there must not reset the time that is known for a bucket.
         if (location instanceof S3Location) {
             lockedUntil = result.lockedUntil();
         }

@@ -94,7 +94,7 @@ public final class LocationSummary {
         changes.incrementAndGet();
     }
 
-    /** Returns how often that was recorded. */
+    /** Returns how often {@link #recordChange} was called. */
     public long changes() {
         return changes.get();
     }

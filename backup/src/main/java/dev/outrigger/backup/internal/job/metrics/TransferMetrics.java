@@ -41,7 +41,6 @@ public final class TransferMetrics {
         bytes.add(more);
     }
 
-    /** Records the end of a job. */
     public void recordEnd(JobOutcome outcome, Instant requestedAt) {
         ended.merge(outcome, 1L, Long::sum);
         updateLast(outcome, requestedAt, clock.instant());
@@ -87,7 +86,7 @@ public final class TransferMetrics {
                 : Optional.of(Duration.between(Instant.ofEpochMilli(millis), clock.instant()));
     }
 
-    /** A time in the future comes from a clock that was wrong. It counts as none, or it would hide that later backups fail. */
+    /** Returns 0 for a time in the future. Such a time comes from a wrong clock, and would hide that later backups fail. */
     private double lastSuccessSeconds() {
         long millis = lastSuccessMillis.get();
         return millis > clock.millis() ? NEVER : millis / MILLIS;

@@ -42,7 +42,7 @@ final class DueTimes {
         return nanoTime.getAsLong();
     }
 
-    /** Takes over a new version of a task. */
+    /** Updates the due time from a new version of a task. */
     void update(Task task) {
         if (task.state() == TaskState.PENDING) {
             dueNanos.put(task.id(), nanoTime.getAsLong() + waitNanos(task, clock.instant()));

@@ -43,7 +43,7 @@ final class TaskAttempt implements TaskContext {
     /** Why the handler must stop. The first reason stays, but a lost lease replaces it. Written under the lock of this. */
     private volatile StopReason stopReason = StopReason.NONE;
 
-    /** Whether the handler has cleaned up, or does so now. */
+    /** Whether the handler knows of the cancellation, and so has cleaned up or is cleaning up. */
     private volatile boolean cancelSeen;
 
     private volatile Optional<String> saved;
@@ -224,14 +224,14 @@ final class TaskAttempt implements TaskContext {
         return waitsFor == WaitPhase.STORE;
     }
 
-    /** Tells whether another task may have got this one's worker. */
+    /** Tells whether this attempt has ever stalled. If so, another task may have taken its place among the workers. */
     boolean hasStalled() {
         return hasStalled;
     }
 
     /**
-     * Notes whether the task only waits. Meanwhile its record does not count this attempt, since the task cannot be the cause of a crash. A
-     * task with a single attempt must never run twice.
+     * Records whether the task is only waiting. While it waits, the stored task does not count this attempt, because a waiting task cannot cause a
+     * crash. The exception is a task with a single attempt, which must never run twice.
      */
     void recordWait() {
         synchronized (waitLock) {

@@ -31,7 +31,6 @@ final class TaskBuilder {
     Instant updatedAt;
     Optional<Instant> finishedAt = Optional.empty();
 
-    /** Creates the builder of a new task. */
     TaskBuilder(TaskId id, TaskRequest request, Instant createdAt) {
         this.id = id;
         this.request = request;

@@ -41,7 +41,6 @@ public final class TaskCodec {
 
     private TaskCodec() {}
 
-    /** Encodes a task. */
     public static byte[] encode(Task task) {
         TaskRequest request = task.request();
         return JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)

@@ -119,7 +119,7 @@ final class TaskIndex {
     synchronized Optional<Task> update(TaskId id, Function<Task, Optional<Task>> transition) {
         Optional<Task> next = transition.apply(find(id).orElseThrow(() -> new UnknownTaskException(id)));
         if (next.isPresent() && !put(next.get())) {
-            // The last change was stored, but not made here, since the process had no memory at that moment.
+            // The store has a newer version than the index, because memory ran out during the last change.
             replace(store.find(id).orElseThrow(() -> new UnknownTaskException(id)));
             return update(id, transition);
         }

@@ -306,8 +306,8 @@ public final class TaskQueue implements AutoCloseable {
 
     /**
      * Returns a future that completes with the task when the task has ended. If the queue closes before, it completes exceptionally with a
-     * {@link TaskRefusedException}. Dependent actions run on the same threads as listeners: they must not block or call the queue. Cancel
-     * the future to stop task.
+     * {@link TaskRefusedException}. Dependent actions run on the same threads as listeners: they must not block or call the queue. Cancel the future
+     * to stop waiting.
      *
      * @throws UnknownTaskException if the task does not exist
      */

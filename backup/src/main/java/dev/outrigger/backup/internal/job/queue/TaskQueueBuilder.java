@@ -68,8 +68,8 @@ public final class TaskQueueBuilder {
     }
 
     /**
-     * Sets where tasks work. While a task only waits for its store, others of its type start unless they have the same location. Default: all
-     * have the same.
+     * Sets how to find a task's location. While a task only waits for its store, others of its type start unless they have the same location.
+     * Default: all have the same.
      *
      * @param newLocation must not block or call the queue
      */

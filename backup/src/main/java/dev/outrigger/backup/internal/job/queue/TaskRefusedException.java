@@ -18,7 +18,6 @@ public final class TaskRefusedException extends IllegalStateException implements
         return reason;
     }
 
-    /** The reasons to refuse a task. */
     public enum Reason {
 
         /** Too many tasks are waiting. */

@@ -139,7 +139,7 @@ final class TaskRunner {
                 : TaskTransitions.rescheduled(task, error, now.plus(backoff.delayAfter(task.attempts())), now);
     }
 
-    /** A {@link TaskFailure} is expected, so the line has its message, and only its cause can have a stack. */
+    /** Logs a failed attempt. A {@link TaskFailure} is expected, so its message is logged, and only its cause can have a stack trace. */
     private static void log(TaskAttempt attempt, Throwable reason, boolean isRepeated) {
         Task task = attempt.task();
         String line = "Attempt " + task.attempts() + " at " + kindOf(task) + " " + task.id() + " failed"
@@ -151,7 +151,7 @@ final class TaskRunner {
         }
     }
 
-    /** Returns the word of the manual for a type. The type itself is a key of each line. */
+    /** Returns the manual's word for the type of a task. Each log entry also has the type itself as a field. */
     private static String kindOf(Task task) {
         return switch (task.type()) {
             case "gc" -> "cleanup";
@@ -162,7 +162,7 @@ final class TaskRunner {
         };
     }
 
-    /** The log adds the message of an expected cause, unless the line has all of it. That message may repeat a part of the error. */
+    /** Returns the error without the sentences that the log would repeat when it appends the message of an expected cause. */
     private static String beyondCause(TaskFailure failure) {
         Throwable cause = failure.getCause();
         String message = String.valueOf(failure.getMessage());
@@ -176,7 +176,7 @@ final class TaskRunner {
                         .collect(Collectors.joining(" "));
     }
 
-    /** Returns what a text adds to the sentences of another one. */
+    /** Returns {@code text} without the sentences that occur in {@code known}. */
     private static String withoutSentences(String text, String known) {
         String rest = text;
         for (String sentence : BETWEEN_SENTENCES.split(known, -1)) {

@@ -19,7 +19,6 @@ public final class TaskStoreException extends IllegalStateException implements E
         return reason;
     }
 
-    /** The reasons of a failure. */
     public enum Reason {
 
         /** Another process, or another instance in this process, uses the store. */

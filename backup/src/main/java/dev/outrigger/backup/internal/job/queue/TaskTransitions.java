@@ -122,7 +122,7 @@ final class TaskTransitions {
         return next;
     }
 
-    /** Nobody knows how long a task takes that does not run. */
+    /** Removes the remaining time, which cannot be estimated for a task that is not running. */
     private static TaskProgress stopped(TaskProgress progress) {
         return progress.remainingSeconds(OptionalLong.empty());
     }

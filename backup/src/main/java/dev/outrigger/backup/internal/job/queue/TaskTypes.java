@@ -48,7 +48,6 @@ final class TaskTypes {
         return find(type).filter(entry -> entry.options().cleanupOnCancel()).isPresent();
     }
 
-    /** Counts an ended task. */
     void countEnded(Task task) {
         switch (task.state()) {
             case COMPLETED -> completed.computeIfPresent(task.type(), (type, count) -> count + 1);

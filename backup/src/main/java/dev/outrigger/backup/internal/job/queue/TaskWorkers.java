@@ -61,7 +61,7 @@ final class TaskWorkers {
      * @param owner identifies this queue in its leases
      * @param concurrency how many tasks run at the same time, without those that have stalled
      * @param executor runs handlers
-     * @param spare runs them while stalled tasks have the threads of the executor
+     * @param spare runs handlers while stalled tasks occupy the threads of the executor
      * @param location as {@link TaskQueueBuilder#locations} describes it
      * @param wake called by any thread to request a tick at once
      */
@@ -238,7 +238,7 @@ final class TaskWorkers {
         recordOutcome(attempt.task().id(), (task, now) -> withCleanup(attempt, task, outcome.apply(task, now), now));
     }
 
-    /** Runs the handler once more if the task was canceled when the handler did not look any more. */
+    /** Schedules the handler once more, to clean up, if the task was canceled after the handler's last check for that. */
     private Task withCleanup(TaskAttempt attempt, Task task, Task ended, Instant now) {
         boolean isCleanupMissing =
                 ended.state() == TaskState.CANCELED && types.needsCleanup(task.type()) && !attempt.hasSeenCancel();
@@ -291,8 +291,8 @@ final class TaskWorkers {
     }
 
     /**
-     * Returns a task as clients see it. One that is pending behind a stalled task waits for the same store. From that, its coordinator learns
-     * to give way too.
+     * Returns a task as clients see it. A task that is queued behind a stalled one is shown as waiting for the store. The job of its coordinator then
+     * counts as stalled too, and lets other jobs run.
      */
     Task shown(Task stored) {
         boolean isBehind = index.dueTimes().isDue(stored.id())

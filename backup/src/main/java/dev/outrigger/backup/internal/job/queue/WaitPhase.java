@@ -46,7 +46,7 @@ public enum WaitPhase {
         return this == NONE ? now : withPhase(now, now.phase().isEmpty() ? words : words + "; " + now.phase());
     }
 
-    /** Returns stored progress without the wait during which the last process has ended. */
+    /** Removes the wait prefix from a stored phase. The prefix remains if the previous process has ended during a wait. */
     static TaskProgress removeFrom(TaskProgress stored) {
         WaitPhase wait = of(stored.phase());
         return wait == NONE

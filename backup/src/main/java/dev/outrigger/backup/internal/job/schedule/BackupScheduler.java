@@ -173,8 +173,7 @@ public class BackupScheduler implements TaskHandler {
             planner.planAgain(run, timing);
             return false;
         }
-        // An interval has passed even if the clock was set back. Of several runs that were missed, the last one is
-        // made.
+        // An interval has passed even if the clock was set back. Of several missed runs, only the last is made.
         Instant planned =
                 now.plus(MAX_CLOCK_DIFFERENCE).isBefore(run.planned()) ? now : schedule.latest(run.planned(), now);
         Optional<String> late = timing.whyLate(planned, now);
@@ -201,7 +200,7 @@ public class BackupScheduler implements TaskHandler {
         return ofAnother.isEmpty() && late.isEmpty();
     }
 
-    /** A clock that was far behind for a moment passes a planned time again, which was not missed. */
+    /** Tells whether a planned time has had its job. A clock that was briefly far behind passes that time again, which is no missed run. */
     private boolean hasSubmitted(ScheduledJob job, Schedule schedule, Instant planned) {
         return queue.tasks(TYPE)
                 .filter(task -> task.saved().isPresent() && !EndedBackup.isRetriedRun(task))
@@ -232,7 +231,7 @@ public class BackupScheduler implements TaskHandler {
     /**
      * Claims a planned time for a task of this node.
      *
-     * @return empty if the task has it; otherwise the planned time of the run that another member has made instead
+     * @return empty if the claim has succeeded; otherwise the planned time of the run that another member has made instead
      */
     protected Optional<Instant> claim(RunClaim claim) throws IOException {
         return Optional.empty();
@@ -258,7 +257,7 @@ public class BackupScheduler implements TaskHandler {
     }
 
     private Optional<String> whyLate(Task backup, PlannedRun run, JobTimetable timing) {
-        // A job that waits until a later planned time serves that one, whose own run is skipped.
+        // A job that still waits at a later planned time counts as the run for that time, and no other is started.
         Instant now = clock.instant();
         return timing.whyLate(timing.schedule().latest(run.planned(), now), now)
                 .map(reason -> Sentences.join(reason, backup.lastError().orElse(IF_LATE)));

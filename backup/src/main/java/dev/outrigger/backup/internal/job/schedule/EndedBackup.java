@@ -63,7 +63,7 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
         return hasOutcome ? ofLastRun(job) : beforeRetry(job).or(() -> ofLastRun(job));
     }
 
-    /** Returns the text that a job saves when it is retried. For a backup it is the failure, which its record shows no longer. */
+    /** Returns the text that a job saves when it is retried. For a backup it is the failure, which the job's record then no longer shows. */
     static Optional<String> savedOnRetry(Task job) {
         if (job.type().equals(BackupScheduler.TYPE)) {
             return Optional.of(ofFailedRun(job).map(EndedBackup::asSaved).orElse("{}"));

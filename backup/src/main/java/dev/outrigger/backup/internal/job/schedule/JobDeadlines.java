@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Tells which scheduled jobs are overdue, whatever the cause. A job must succeed by the {@linkplain JobTimetable#deadline deadline} of its
- * first planned time without a success. The first start or end of a pause after that time grants as long again.
+ * Tells which scheduled jobs are overdue, whatever the cause. A job must succeed by the {@linkplain JobTimetable#deadline deadline} of its first
+ * planned time without a success. The period begins again once: when the node first starts, or a pause first ends, after that time.
  *
  * <p>Safe for use by many threads. No thread holds the lock while it waits for a disk or for other members.
  */
@@ -103,7 +103,7 @@ public final class JobDeadlines {
         return cluster.filter(SharedDeadlines::isAwaited).isPresent();
     }
 
-    /** Makes this node a member of a cluster. The caller repeats the exchange. */
+    /** Shares the deadlines with the other members. The caller must call {@link SharedDeadlines#exchange} regularly. */
     SharedDeadlines shareIn(PlanStore plans) {
         SharedDeadlines shared = new SharedDeadlines(this, timings, plans, clock, jobs);
         cluster = Optional.of(shared);
@@ -115,7 +115,7 @@ public final class JobDeadlines {
         outstanding.merge(job.encode(), run, OutstandingRun::merge);
     }
 
-    /** Returns the run that each job owes now, by the text of the job. */
+    /** Updates and returns the outstanding run of each job. The keys come from {@link ScheduledJob#encode}. */
     synchronized Map<String, OutstandingRun> update() {
         if (timings.isEmpty()) {
             return Map.of();

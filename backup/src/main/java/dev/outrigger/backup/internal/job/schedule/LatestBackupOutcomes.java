@@ -43,13 +43,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Knows which backups have failed, and are not made up for yet. Safe for use by many threads; only the thread of {@link #sharing} blocks.
+ * Tracks the failed backups that no complete one has followed. Safe for use by many threads; only the thread of {@link #sharing} blocks.
  *
- * <p>Backups form series, and the last of each to end counts. Those of all tables to a location with a schedule are one series, so that no other
- * backup hides a failed scheduled one. All others are one more series, which any complete backup continues.
+ * <p>A series here is not an incremental series, but a group of backups of which only the last to end counts. The backups of all tables to a location
+ * with a schedule form one series, so that no other backup hides a failed scheduled one. All other backups form one more series, in which any
+ * complete backup clears a failure.
  *
- * <p>The records of jobs are the source, so a restart changes nothing. The members of a cluster share the latest backups in the plan store,
- * since the next backup may be the job of another member.
+ * <p>The records of jobs are the source, so a restart changes nothing. The members of a cluster share the latest backups in the plan store, since the
+ * next backup may be the job of another member.
  */
 public final class LatestBackupOutcomes {
 
@@ -110,7 +111,7 @@ public final class LatestBackupOutcomes {
         return latest;
     }
 
-    /** Any backup after its planned time makes up for a run that was left out, even if a member notices that run only later. */
+    /** Dates a missed run at its planned time, so that any later backup clears the failure, even if a member notices the miss only afterwards. */
     private EndedBackup atPlannedTime(Task job, EndedBackup failure) {
         PlannedRun run = PlannedRun.of(job).orElseThrow();
         return Optional.ofNullable(timings.get(run.job()))
@@ -125,8 +126,7 @@ public final class LatestBackupOutcomes {
         Optional<EndedBackup> last = Optional.empty();
         Instant lastCreated = Instant.MAX;
         for (Task job : newestFirst) {
-            // If an older job has a later time of creation, the clock was set back, and only the order of the jobs
-            // counts.
+            // If an older job has a later creation time, the clock was set back. Then only the order of jobs counts.
             if (!job.type().equals(BackupTask.TYPE) || job.createdAt().isAfter(lastCreated)) {
                 continue;
             }
@@ -142,7 +142,7 @@ public final class LatestBackupOutcomes {
         return last;
     }
 
-    /** Needs no look into the job. A complete backup in the future hides no other, and a failure in the future stays. */
+    /** Tells whether a job can be skipped without parsing it. If {@code newer} is dated in the future, it hides older jobs only if it failed. */
     private boolean hasEndedBefore(Task job, EndedBackup newer) {
         return job.updatedAt().isBefore(newer.at())
                 && (newer.isFailure() || newer.at().isBefore(future()));

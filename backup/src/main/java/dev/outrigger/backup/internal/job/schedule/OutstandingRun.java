@@ -32,7 +32,7 @@ record OutstandingRun(String schedule, Instant succeeded, Instant planned, Insta
             .thenComparing(run -> run.isResumed() ? run.resumed() : Instant.MAX);
 
     OutstandingRun {
-        // As they are stored.
+        // Times are stored in milliseconds.
         succeeded = succeeded.truncatedTo(ChronoUnit.MILLIS);
         planned = planned.truncatedTo(ChronoUnit.MILLIS);
         resumed = resumed.truncatedTo(ChronoUnit.MILLIS);
@@ -42,7 +42,7 @@ record OutstandingRun(String schedule, Instant succeeded, Instant planned, Insta
         return now.isAfter(timing.deadline(planned)) && (!isResumed() || now.isAfter(timing.deadline(resumed)));
     }
 
-    /** Only the first time counts. Otherwise a node that restarts every few hours would never be overdue. */
+    /** Records the end of a downtime or pause, but only the first. Otherwise a node that restarts every few hours would never be overdue. */
     OutstandingRun resumedAt(Instant time) {
         return !isResumed() && time.isAfter(planned) ? new OutstandingRun(schedule, succeeded, planned, time) : this;
     }
@@ -60,7 +60,7 @@ record OutstandingRun(String schedule, Instant succeeded, Instant planned, Insta
                         && planned.isAfter(timing.schedule().next(limit)));
     }
 
-    /** Returns the record that knows more. That of another schedule does so only if it has a later success. */
+    /** Returns the more informative of two records. A record of another schedule wins only if it has a later success. */
     OutstandingRun merge(OutstandingRun other) {
         boolean isComparable = schedule.equals(other.schedule) || !succeeded.equals(other.succeeded);
         return isComparable && BEST_FIRST.compare(other, this) < 0 ? other : this;

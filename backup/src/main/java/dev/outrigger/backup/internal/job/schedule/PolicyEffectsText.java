@@ -30,9 +30,9 @@ public record PolicyEffectsText(
         List<String> warnings) {
 
     /**
-     * Returns all but the next times.
+     * Describes a policy, and leaves the next times empty.
      *
-     * @param rule that the policy has at its location
+     * @param rule the retention rule at the policy's location
      * @param machine the default zone of the JVM
      */
     static PolicyEffectsText of(
@@ -63,7 +63,7 @@ public record PolicyEffectsText(
                 .orElse("reach of the retention rule depends on how often you request backups for it.");
     }
 
-    /** The age of a rule needs no term of its own: the rule keeps as many backups as the schedule can make in that time. */
+    /** Ignores the rule's age limit, because the number of backups that the rule keeps already covers all that the schedule makes in that time. */
     private static DurationRange ageOfOldest(RetentionRule rule, Schedule schedule) {
         return rule.calendar().stream()
                 .flatMap(calendar -> counts(calendar.periods()).entrySet().stream())

@@ -109,7 +109,7 @@ final class RunPlanner {
                 && delay.compareTo(BackupScheduler.MAX_CLOCK_DIFFERENCE.negated()) >= 0;
     }
 
-    /** @param skipsCanceled whether the time of a canceled run stays left out. After a pause it does not */
+    /** @param skipsCanceled whether to skip the planned time of a canceled run; false after a pause, so that the run is planned again */
     private void planIfMissing(ScheduledJob job, JobTimetable timing, boolean skipsCanceled) {
         if (queue.tasks(BackupScheduler.TYPE).anyMatch(task -> !task.state().isFinal() && isOf(job, task))) {
             return;

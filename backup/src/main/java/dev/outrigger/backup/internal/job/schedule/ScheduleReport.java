@@ -55,7 +55,7 @@ public final class ScheduleReport {
                 .toList();
     }
 
-    /** Returns the earliest of all locations; empty if none is scheduled. */
+    /** Returns the earliest next backup among all locations; empty if none is scheduled. */
     public Optional<NextBackup> nextBackup() {
         return policies.locations().stream()
                 .flatMap(location -> nextBackup(location).stream())

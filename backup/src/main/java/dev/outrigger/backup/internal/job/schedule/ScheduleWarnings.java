@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Warns of schedules that are valid, but probably mean something else. They still run as they are written. Stateless. */
 final class ScheduleWarnings {
 
-    /** The usual numbers of months. As minutes they are rare, unlike 5, 10, 15 and 30. */
+    /** Intervals where "m" was probably meant as months. These numbers are rare as minutes, unlike 5, 10, 15 and 30. */
     private static final List<Duration> LIKE_MONTHS =
             Stream.of(1, 2, 3, 6, 12).map(Duration::ofMinutes).toList();
 
@@ -51,7 +51,7 @@ final class ScheduleWarnings {
                 .toList();
     }
 
-    /** No setting gives these jobs an interval. */
+    /** Returns advice that names a Java setter, because no setting gives verifications or test restores an interval. */
     private static UnaryOperator<String> inCode(String setter) {
         return interval ->
                 "a list of values, or an interval of " + interval + " with " + setter + " in the host's code";
@@ -65,8 +65,8 @@ final class ScheduleWarnings {
     }
 
     /**
-     * A UTC that the host or an operator has chosen equals the default, but is another object. The policy is a public record, and cannot get
-     * a component that tells them apart.
+     * Compares by identity, because a UTC zone that the host or an operator has chosen equals the default, but is another object. The policy is a
+     * public record, so it cannot get a component that tells them apart.
      */
     @SuppressWarnings("ReferenceEquality")
     private static boolean hasDefaultZone(BackupPolicy policy) {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /** A job that runs on a schedule. */
 public record ScheduledJob(Kind kind, Location location) {
 
-    /** What is done. */
     public enum Kind {
         /** Makes a backup of all tables. */
         BACKUP("backup"),

@@ -104,7 +104,7 @@ final class SharedDeadlines {
         }
     }
 
-    /** A member of another release may never tell of its success. Its run counts as one, and that member reports its own failures. */
+    /** A member of another release may never share its success. So its claim counts as a success, and it reports its own failures. */
     private void readClaim(ScheduledJob job, JobTimetable timing, boolean isRegisterReadable) throws IOException {
         Optional<StoredClaim> ofAnother = plans.read(StoredClaim.nameOf(job))
                 .flatMap(stored -> StoredClaim.decode(stored.content()))

@@ -54,7 +54,7 @@ public final class AssignedShardBackup {
     /** Set before the snapshot is taken, which may keep its engine paused. */
     private Optional<SeriesBases> series = Optional.empty();
 
-    /** What is at the location, by the ids of the shards. Several threads add to it. */
+    /** The shards that are stored at the location, by id. Several threads add to the map. */
     private final Map<Integer, WrittenShard> written = new ConcurrentHashMap<>();
 
     /** @param earlier shards that need not be written */
@@ -74,7 +74,7 @@ public final class AssignedShardBackup {
         this.fence = new LockFence(repository, request, lock, context.parallelShards());
     }
 
-    /** Writes the shards of a backup that has the disk to itself. */
+    /** Writes the shards without a limit on the disk space of the snapshot. */
     public ShardBackupResult run() throws Exception {
         return run(SnapshotSpaceLimit.unlimited());
     }
@@ -106,7 +106,7 @@ public final class AssignedShardBackup {
         }
     }
 
-    /** The coordinator has written the member file before its first request. */
+    /** Finds the bases of an incremental backup. The coordinator has marked the backup as a member of its series before its first request. */
     private Optional<SeriesBases> findBases() throws IOException {
         if (request.series().isEmpty()) {
             return Optional.empty();

@@ -143,7 +143,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 firstSnapshot());
     }
 
-    /** Returns when the first snapshot was begun, if all members tell: the backup has everything that was written before. */
+    /** Returns when the first snapshot began; empty unless all members report it. The backup contains everything written before that time. */
     private Optional<Instant> firstSnapshot() {
         List<Instant> times = written.values().stream()
                 .flatMap(shard -> shard.snapshotAt().stream())
@@ -170,7 +170,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 false);
     }
 
-    /** Each backup of a series can add one run to a shard. */
+    /** Each backup of a series can add one piece group to a shard. */
     @Override
     public int maxRuns() {
         BackupRequest request = attempt.request();

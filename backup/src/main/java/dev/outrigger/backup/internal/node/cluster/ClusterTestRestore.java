@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Has each member of a cluster test the restore of the shards of a table that it leads. Used by one thread, once. */
+/** Asks each member to run a test restore of those shards of a table that it leads. Used by one thread, once. */
 final class ClusterTestRestore implements ShardAssignments.Work {
 
     private final MemberClient members;
@@ -39,7 +39,7 @@ final class ClusterTestRestore implements ShardAssignments.Work {
     private long finishedBytes;
     private long reportedBytes;
 
-    /** @param restores of the cluster, which test restores give way to */
+    /** @param restores the plans of the cluster's real restores, which have priority over test restores */
     ClusterTestRestore(
             MemberClient members,
             RestorePlans restores,
@@ -55,7 +55,7 @@ final class ClusterTestRestore implements ShardAssignments.Work {
         this.control = control;
     }
 
-    /** Runs the test restore, with the result and the exceptions of {@link TestRestoreTask.Test restore#run}. */
+    /** Runs the test restore, with the result and the exceptions of {@link TestRestoreTask.TestRestore#run}. */
     boolean run(ManifestTable table) throws IOException, RejectedRequestException {
         recipients = table.recipients();
         series = table.series();

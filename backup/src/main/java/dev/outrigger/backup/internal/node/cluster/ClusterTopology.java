@@ -78,7 +78,6 @@ public final class ClusterTopology implements Topology {
         this.latestSharing = latest.sharing(services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING));
     }
 
-    /** Creates the member of a cluster. */
     public record Factory(Membership cluster) implements Topology.Factory {
 
         /** One task at a time writes shards for coordinators, and one tests their restore. */
@@ -103,7 +102,7 @@ public final class ClusterTopology implements Topology {
         return ClusterTableBackup.writer(members);
     }
 
-    /** Nobody: each member counts in its own metrics what it transfers. */
+    /** Counts nothing, because each member counts what it transfers in its own metrics. */
     @Override
     public TaskControl.Listener backupTransfers() {
         return TaskControl.Listener.NONE;
@@ -164,7 +163,7 @@ public final class ClusterTopology implements Topology {
                 () -> EncryptionQuery.answer(wantsEncryption(), services.queue()), shardHandler, jobResponse, sidecar);
     }
 
-    /** Recipients that only the sidecar was given also keep the other members from writing in clear. */
+    /** Also true if only the sidecar was given recipients, so that the other members write no unencrypted backup in that case either. */
     private boolean wantsEncryption() {
         return hasRecipients
                 || services.policies().safeguards().active().clearRefusal().isPresent();

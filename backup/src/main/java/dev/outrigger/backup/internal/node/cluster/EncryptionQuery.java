@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The question of a coordinator without recipients to another member, and its answer.
+ * Lets a coordinator without recipients ask another member whether that member encrypts its backups.
  *
- * <p>The question is a request for shards with {@code encryption_only}, so that every release answers it. One that does not know this field
+ * <p>The question is a request for shards with {@code encryption_only}, so that every release answers it. A release that does not know this field
  * refuses the request, since no lock has its token. Version 0.3.0 first compares the recipients, and says so if it has some. Stateless.
  */
 final class EncryptionQuery {

@@ -232,7 +232,7 @@ public final class HttpMemberClient implements MemberClient {
         }
     }
 
-    /** Tells whether the sidecar of a member answers. A proxy in front of a stopped one answers with a status from 500. */
+    /** Tells whether the sidecar of a member answers. A proxy in front of a stopped one answers with a status of 500 or above. */
     boolean answers(NodeAddress member) {
         try {
             return member.equals(placement.self())
@@ -243,7 +243,7 @@ public final class HttpMemberClient implements MemberClient {
         }
     }
 
-    /** Asks all other members for their {@link ReplacementState}. One of an earlier version does not have the route. */
+    /** Asks all other members for their {@link ReplacementState}. A member of an earlier version does not have the route. */
     NewClusterQuery.Answers replacements() {
         Set<NodeAddress> others;
         try {
@@ -283,8 +283,8 @@ public final class HttpMemberClient implements MemberClient {
     }
 
     /**
-     * Asks a member where it has the routes that may give way to those of its host. If it does not tell, as an earlier release
-     * does not, its host is taken to have the same routes as this one.
+     * Asks a member for the paths of the library's routes, which move if its host uses the same paths. If the member does not tell, as with an
+     * earlier release, assumes the same paths as on this node.
      */
     private LibraryNames namesOf(NodeAddress member) throws IOException {
         PeerClient.Response status = send(member, "/status", new byte[0]);

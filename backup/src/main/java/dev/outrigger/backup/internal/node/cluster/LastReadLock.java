@@ -21,12 +21,12 @@ public final class LastReadLock {
 
     private final BaseCache bases = new BaseCache(true);
 
-    /** Returns what else the requests of one backup would each read. */
+    /** Returns the cache of incremental bases, which each request of a backup would otherwise read again. */
     BaseCache bases() {
         return bases;
     }
 
-    /** Tells whether a backup still has the lock that was read last, and that meets a condition. */
+    /** Tells whether the cached lock is still the lock of a backup, and meets a condition. */
     boolean stillMatches(BackupRepository repository, BackupId id, Predicate<LockRecord> condition) throws IOException {
         StoredLock known = last.get();
         return known != null

@@ -17,9 +17,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /**
- * Prevents that a member writes files for a coordinator that does not expect them any more. The coordinator's lock names the files of a
- * member. The member checks the lock immediately before it commits an archive, and the manifest afterwards. If the backup was committed or
- * aborted in between, the member removes its file. Safe for use by many threads.
+ * Keeps a member from writing files for a coordinator that does not expect them any more. The coordinator's lock names the files of a member. The
+ * member checks the lock immediately before it commits an archive, and the manifest afterwards. If the backup was committed or aborted in between,
+ * the member removes its file. Safe for use by many threads.
  */
 final class LockFence {
 

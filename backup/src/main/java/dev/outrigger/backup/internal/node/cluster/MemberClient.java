@@ -95,17 +95,9 @@ public interface MemberClient {
         }
     }
 
-    /**
-     * The job has completed.
-     *
-     * @param result the written shards
-     */
+    /** The job has completed. */
     record Done(ShardBackupResult result) implements Progress {}
 
-    /**
-     * The job has failed, or the member does not know it any more.
-     *
-     * @param reason for people
-     */
+    /** The job has failed, or the member does not know it any more. */
     record Failed(String reason) implements Progress {}
 }

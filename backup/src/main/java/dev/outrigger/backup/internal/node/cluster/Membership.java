@@ -10,7 +10,7 @@ import java.time.InstantSource;
  *
  * @param peerClient sends requests to the other members
  * @param pollInterval the time between two requests for the state of another member
- * @param clock for leases, deadlines and backoffs; nobody can set it
+ * @param clock a monotonic clock for leases, deadlines and backoffs
  * @param hasRecipients whether this member encrypts its backups
  */
 public record Membership(

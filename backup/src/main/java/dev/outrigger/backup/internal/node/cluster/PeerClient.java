@@ -24,14 +24,10 @@ public interface PeerClient {
      */
     Response send(URI sidecar, String path, byte[] body) throws IOException;
 
-    /**
-     * The response of a peer's sidecar.
-     *
-     * @param body the bounded body
-     */
+    /** The response of a peer's sidecar, with a body of limited size. */
     record Response(int status, byte[] body) {
 
-        /** With the name of the member, it fits into the last error of a job. */
+        /** An error of this length fits into the last error of a job, together with the name of the member. */
         private static final int MAX_ERROR_CHARS = 900;
 
         /**

@@ -34,7 +34,7 @@ public final class PeerHttpClient implements PeerClient {
         this.access = access;
     }
 
-    /** Prevents that the JDK uses credentials of its default authenticator. */
+    /** Keeps the JDK from using the credentials of its default authenticator. */
     private static final class NoAuthenticator extends Authenticator {}
 
     @Override
@@ -85,8 +85,7 @@ public final class PeerHttpClient implements PeerClient {
         connection.setRequestMethod("POST");
         connection.setDoOutput(true);
         connection.setRequestProperty("Content-Type", "application/json");
-        // Streams the body. With a buffered body, the JDK would send the request twice if the first response does not
-        // arrive.
+        // Streams the body, because the JDK sends a buffered request again if the first response does not arrive.
         connection.setFixedLengthStreamingMode(body.length);
         try (OutputStream out = connection.getOutputStream()) {
             out.write(body);

@@ -74,7 +74,7 @@ public final class ReusableShards {
         return shards.isEmpty();
     }
 
-    /** Returns what a job saves that ends before all its shards are written. */
+    /** Encodes the shards written so far. A job saves this text if it ends before it has written all. */
     static String encode(ShardBackupResult written) {
         return new String(JsonWriter.object(written::writeTo), UTF_8);
     }
@@ -98,7 +98,7 @@ public final class ReusableShards {
                 : Optional.empty();
     }
 
-    /** The coordinator finds a missing piece only before the commit, when it costs the whole backup. */
+    /** Checks the pieces now. The coordinator would notice a missing piece only just before the commit, and the whole backup would fail. */
     private static boolean hasItsPieces(
             ManifestShard shard, BackupRepository repository, Optional<SeriesBases> series, JobControl control)
             throws IOException, InterruptedException {

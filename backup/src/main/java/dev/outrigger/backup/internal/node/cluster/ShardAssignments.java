@@ -32,7 +32,7 @@ final class ShardAssignments {
     /** Ends a backup whose members fail again and again. */
     static final int MAX_FAILURES = 3;
 
-    /** They take less than half of the result of a job. */
+    /** This many piece groups take less than half of the maximum size of a job's result. */
     private static final int MAX_RUNS_PER_REQUEST = 8_000;
 
     /** A longer name would push the cause out of an error that is cut. */
@@ -67,7 +67,7 @@ final class ShardAssignments {
     private final Set<Integer> everAssigned = new HashSet<>();
     private final Map<Integer, Integer> failures = new HashMap<>();
 
-    /** The time after which a shard may be assigned again whose assigned member was not the leader. The placement needs time to change. */
+    /** When each shard may be assigned again after its member turned out not to be the leader. The placement needs time to change. */
     private final Map<Integer, Instant> retryAt = new HashMap<>();
 
     /** When the coordinator or a member was last seen to wait for the store. That does not count as time without a leader. */
@@ -108,8 +108,8 @@ final class ShardAssignments {
      * An assignment that has ended.
      *
      * @param result the written shards; empty if the assignment failed
-     * @param reason of the failure, or of the failure that it is if the result is not accepted; for people
-     * @param storeFailure if that was the reason
+     * @param reason the error to report if the assignment has failed, or if its result is not accepted
+     * @param storeFailure the failure of the store, if that has ended the assignment
      * @param unassignedSince since when these shards had no leader
      */
     private record EndedAssignment(
@@ -162,7 +162,7 @@ final class ShardAssignments {
     /** What the shards are assigned for. */
     interface Work {
 
-        /** Returns how many runs of pieces a shard can have; 0 if the shards are whole. */
+        /** Returns how many piece groups a shard can have; 0 for a full backup. */
         int maxRuns();
 
         /**
@@ -219,8 +219,8 @@ final class ShardAssignments {
     }
 
     /**
-     * Keeps the members at work while a request of the coordinator waits for the store. The thread of the job is within that request
-     * meanwhile, even if another thread sends it.
+     * Renews the assignments while a request of the coordinator waits for the store. Meanwhile the thread of the job is blocked in that request, even
+     * if another thread sends it.
      */
     private boolean keepAlive() {
         waitedAt = members.now();
@@ -265,7 +265,7 @@ final class ShardAssignments {
         }
     }
 
-    /** The result of a request names the runs of each shard, and must fit into the record of a job. */
+    /** The result of a request names the piece groups of each shard, and must fit into the record of a job. */
     static int shardsPerRequest(int maxRuns) {
         return maxRuns == 0
                 ? ShardBackupRequest.MAX_SHARDS

@@ -94,8 +94,8 @@ final class ShardBackupHandler {
                 return true;
             });
         } catch (StoreException e) {
-            // The job checks the lock again. Its failure tells the coordinator more than a status, which a proxy may
-            // send too.
+            // The job checks the lock again. Its failure tells the coordinator more than an HTTP status would, because
+            // a status may also come from a proxy.
             LOG.debug("The lock of backup {} cannot be checked now", request.backup(), e);
         }
     }

@@ -15,18 +15,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A request of a backup's coordinator to a member for the archives of some shards of one table. All its values can be checked against the
- * lock at the location.
+ * A request of a backup's coordinator to a member for the archives of some shards of one table. All its values can be checked against the lock at the
+ * location.
  *
  * @param id of the request; the same for a renewal
  * @param location of the backup, in canonical form
  * @param token of the backup's writer, as in the lock
  * @param attemptId of the writer, as in the lock; requests of earlier attempts are invalid
  * @param createdAt when the backup was requested
- * @param shards the ids of the shards
  * @param suffix of the names of the archives, as in the lock
  * @param recipients to which the archives are encrypted, as in the lock
- * @param series whose pieces the shards have, as in the lock; empty for a whole backup
+ * @param series of an incremental backup, as in the lock; empty for a full backup
  * @param testRestore whether to test the restore of these shards instead; there is no lock then, and the token is the id of the test restore
  */
 public record ShardBackupRequest(

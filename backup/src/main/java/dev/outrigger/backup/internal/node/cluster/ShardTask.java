@@ -36,7 +36,7 @@ public final class ShardTask implements TaskHandler {
 
     public static final String TYPE = JobTree.BACKUP_PART;
 
-    /** Of a type of its own, so that no backup waits for it. */
+    /** Test restores have a task type of their own, so that no backup waits for them. */
     public static final String TEST_RESTORE_TYPE = JobTree.TEST_RESTORE_PART;
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -78,7 +78,7 @@ public final class ShardTask implements TaskHandler {
             throw TaskFailure.terminal(String.valueOf(e.getMessage()));
         } catch (StoreException | InterruptedIOException e) {
             requireRunning(control, request);
-            // A full location costs only the table, as on a single node.
+            // A full location fails only this table, as on a single node.
             throw TaskFailure.terminal(
                     e instanceof StoreException store && !(e instanceof StoreFullException)
                             ? StoreErrorFormat.encodeForCoordinator(store)
@@ -130,7 +130,7 @@ public final class ShardTask implements TaskHandler {
         return request.testRestore() ? TaskControl.Listener.NONE : TaskControl.Listener.ofBackups(services.metrics());
     }
 
-    /** A job that is stopped while it waits for the store sees the failure of the store. That is not why it ends. */
+    /** Throws if the job was stopped. A job that is stopped while it waits for the store sees a store failure, which is not the real cause. */
     private void requireRunning(TaskControl control, ShardBackupRequest request) throws TaskFailure {
         try {
             control.throwIfStopped();

@@ -22,10 +22,9 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /**
- * The members that a restore waits for. An obstacle is what keeps a member from doing its part: it is down, or has written a failure to the
- * plan.
+ * The members that a restore waits for. An obstacle is what keeps a member from doing its part: it is down, or has written a failure to the plan.
  *
- * @param reasons for people, of the members that have work left and an obstacle
+ * @param reasons describes the obstacle of each member that has one and has work left
  * @param blockAll whether there is an obstacle, and no other member has work left
  */
 record AwaitedMembers(NavigableMap<NodeAddress, String> reasons, boolean blockAll) {
@@ -41,7 +40,7 @@ record AwaitedMembers(NavigableMap<NodeAddress, String> reasons, boolean blockAl
 
     private static final int MAX_THREADS = 16;
 
-    /** Leaves room for a further sentence in the error of a job. If that were cut, one member's cause could meet another one's remedy. */
+    /** Leaves room for one more sentence in a job's error. Cutting that error could pair one member's cause with another member's remedy. */
     private static final int MAX_CHARS = 950;
 
     private static final int MAX_NAMES_CHARS = 120;

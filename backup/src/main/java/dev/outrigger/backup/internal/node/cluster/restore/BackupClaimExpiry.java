@@ -35,7 +35,7 @@ public final class BackupClaimExpiry {
 
     private Instant lastCall;
 
-    /** @param clock that nobody can set */
+    /** @param clock a monotonic clock */
     public BackupClaimExpiry(JobServices services, ShardPlacement placement, Duration timeout, InstantSource clock) {
         this.order = services.order();
         this.claims = new BackupClaims(services.restore().plans());
@@ -67,7 +67,7 @@ public final class BackupClaimExpiry {
         ages = next;
     }
 
-    /** A long gap counts little: the plan store may have been down, and then nobody could renew a claim. */
+    /** Returns the time since the last call, at most one renewal interval: if the plan store was down, nobody could renew a claim. */
     private Duration elapsed() {
         Instant now = clock.instant();
         Duration gap = Duration.between(lastCall, now);

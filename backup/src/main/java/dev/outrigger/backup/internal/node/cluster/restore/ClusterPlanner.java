@@ -32,7 +32,7 @@ public final class ClusterPlanner {
     /**
      * Publishes a plan. All members start to run it.
      *
-     * @param plan that was checked
+     * @param plan a plan that has passed its checks
      * @param job records the job of the restore, before a member begins: a client whose request fails must not find the restore running
      * @throws RejectedRequestException if the table has other shards here, or another restore uses it
      * @throws IOException if it is unknown whether the plan is stored; an attempt is made to remove it

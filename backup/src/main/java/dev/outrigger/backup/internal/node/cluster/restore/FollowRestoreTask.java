@@ -52,11 +52,7 @@ public final class FollowRestoreTask extends RestoreTask {
     /** Whether the restore was blocked at the last check. */
     private boolean wasBlocked;
 
-    /**
-     * Creates an attempt.
-     *
-     * @param clock that nobody can set
-     */
+    /** @param clock a monotonic clock */
     public FollowRestoreTask(
             JobServices services,
             TaskContext task,
@@ -139,7 +135,7 @@ public final class FollowRestoreTask extends RestoreTask {
         return obstacles.blockAll();
     }
 
-    /** Ends a check. Tells whether the one before has found the restore blocked too, so that a short failure costs no wait. */
+    /** Schedules the next check. Returns true if two checks in a row found the restore blocked, so that a brief failure causes no wait. */
     private boolean staysBlocked(boolean isBlocked) {
         boolean stays = wasBlocked && isBlocked;
         wasBlocked = isBlocked;

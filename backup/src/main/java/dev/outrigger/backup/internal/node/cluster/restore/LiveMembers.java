@@ -38,7 +38,7 @@ record LiveMembers(ShardPlacement placement, Set<NodeAddress> members) {
         return plan.isDone(participants(plan)::contains);
     }
 
-    /** Tells the same for one table of the plan. */
+    /** Tells whether no current member has work to do for one table of a plan. */
     boolean isDone(RestorePlan plan, PlannedTable table) {
         return table.isDone(participants(plan)::contains);
     }

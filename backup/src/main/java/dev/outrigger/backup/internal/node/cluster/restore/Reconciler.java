@@ -112,7 +112,7 @@ public final class Reconciler {
         /** Sets which tables are missing on this node until a restore brings them back. */
         void setMissingTables(Map<RestoreId, Set<TableName>> tables);
 
-        /** Returns what repeats the requests of some work during an outage. Called by the thread of that work. */
+        /** Returns how the requests of some work are retried during an outage. Called by the thread of that work. */
         default Retries retries(JobControl work) {
             return Retries.NONE;
         }
@@ -238,7 +238,7 @@ public final class Reconciler {
         }
     }
 
-    /** The pause bears the id of the restore, since only the coordinator has a job for it. */
+    /** Puts a table in place. Records the host's pause under the id of the restore, since only the coordinator has a job for it. */
     private void swap(Staging key, JobControl control) throws Exception {
         new HostPauseRecorder(
                         node.pauses(), new Pauses.Job("restore", key.restore().value()))
@@ -254,8 +254,7 @@ public final class Reconciler {
             return; // The placement is unknown now.
         }
         Set<Integer> local = replicas.get().shardsOf(placement.self());
-        // Checks the staged shards once in each process, even if the plan lists them: the host may have lost them
-        // meanwhile.
+        // Each process checks the staged shards once, even if the plan lists them: the host may have lost them.
         boolean staged = local.isEmpty() || workers.hasFinished(key, Kind.STAGE);
         if (!staged || !table.progress(placement.self()).staged().containsAll(local)) {
             workers.start(key, Kind.STAGE, control -> stageOrAbort(key, local, control));
