@@ -41,7 +41,7 @@ public final class BackupOverview {
     /** How long a request waits for the slowest location. */
     private static final int MAX_WAIT_SECONDS = 3;
 
-    /** Jobs of the past can have written to hundreds of locations. */
+    /** Limits the threads, because earlier jobs may have written to hundreds of locations. */
     private static final int MAX_THREADS = 16;
 
     private static final Comparator<Found> NEWEST_FIRST =
@@ -60,13 +60,10 @@ public final class BackupOverview {
 
     private final Map<Location, Answer> lastAnswers = new ConcurrentHashMap<>();
 
-    /** The locations that have failed last time. The status page asks every few seconds, and the log has each outage once. */
+    /** The locations whose last listing failed. The status page asks every few seconds, but each outage is logged only once. */
     private final Set<Location> failing = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param locations returns the known locations
-     * @param locationFailed called when a location begins to fail
-     */
+    /** @param locationFailed called when a location begins to fail */
     public BackupOverview(
             JobServices services,
             StoredBackupService maintenance,
@@ -97,7 +94,7 @@ public final class BackupOverview {
             Optional<Instant> restoredAt,
             Optional<ReplacementNotice> note) {}
 
-    /** A backup, and the page that has more about it. */
+    /** A backup, and the page of the list on which it was found. */
     record Found(BackupEntry entry, BackupPage page) {}
 
     /**
@@ -106,7 +103,7 @@ public final class BackupOverview {
      * @param backups the newest first; those with a corrupt manifest last
      * @param truncated whether there are more
      * @param locations why the backups at a location could not be listed now; empty if they were
-     * @param below searched for only if there are no backups
+     * @param below the sublocations that have backups; they are searched only if the list is empty
      */
     record Result(
             List<Found> backups,
@@ -138,7 +135,7 @@ public final class BackupOverview {
         return below.now(location);
     }
 
-    /** @param cached whether the client accepts {@link ListingCache} */
+    /** @param cached whether the client accepts a listing from the {@link ListingCache} */
     Result list(int limit, boolean cached) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
         List<Location> answering = new ArrayList<>();
@@ -165,7 +162,6 @@ public final class BackupOverview {
                 node.get());
     }
 
-    /** Lists the newest backups of each location. */
     private List<Listing> listEach(int limit, boolean cached, long deadline) throws IOException {
         Map<Location, BackgroundCall<Optional<Listing>>> calls = new LinkedHashMap<>();
         for (Location location : locations.get()) {

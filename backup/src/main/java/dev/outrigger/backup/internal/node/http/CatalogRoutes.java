@@ -304,7 +304,6 @@ public final class CatalogRoutes {
         return Response.json(200, CatalogJson.backup(maintenance.describe(id(request), location(request))));
     }
 
-    /** Submits a job for one backup. */
     @FunctionalInterface
     private interface Submission {
 

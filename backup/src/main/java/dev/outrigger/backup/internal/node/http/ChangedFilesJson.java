@@ -49,7 +49,7 @@ final class ChangedFilesJson {
 
     private ChangedFilesJson() {}
 
-    /** Reads the records whose names follow a cursor, as many as a page has. */
+    /** Returns one page of the records whose names follow the cursor, as JSON. */
     static byte[] page(List<TableChangeRecords> tables, ChangeRecords changes, WriterName writer, String cursor)
             throws IOException {
         List<Listed> rest = tables.stream()

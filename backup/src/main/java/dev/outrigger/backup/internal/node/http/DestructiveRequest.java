@@ -25,15 +25,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A request that deletes or replaces data, without a name that is misspelt or misplaced: {@code dryrun=true} must not delete a backup. Other
- * unknown names are ignored, since clients may send them.
+ * A request that deletes or replaces data, checked for misspelt or misplaced names: {@code dryrun=true} must not delete a backup. Other unknown names
+ * are ignored, since clients may send them.
  *
  * @param dryRuns all values of {@code dry_run}, in the query and in the body
  * @param warnings name what is ignored
  */
 record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
 
-    /** The schema of {@code warnings} in a response. */
     static final JsonSchema WARNINGS = JsonSchema.listOf(JsonSchema.string());
 
     /** Describes the response with the status 400. */
@@ -42,7 +41,7 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
 
     private static final String TABLE_NAMES = "table_names";
 
-    /** Responses call the tables so. */
+    /** Responses use these field names for tables, so a client may send them instead of {@code table_names}. */
     private static final Set<String> NAMES_OF_TABLES = Set.of("table", "tables");
 
     private static final Pattern WORD = Pattern.compile("[\\w-]+");
@@ -99,7 +98,7 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
         return words.isEmpty() ? Optional.empty() : Optional.of("body: no JSON object, ignored");
     }
 
-    /** A deletion describes no body, since that would be a required one. */
+    /** Returns the known fields of the body. Deletions accept {@code dry_run} but declare no body, since that would make it required. */
     private static List<String> knownFields(Operation operation) {
         return operation.body().map(body -> body.keywords().get("properties")).orElse(null) instanceof Map<?, ?> fields
                 ? fields.keySet().stream().map(String::valueOf).toList()
@@ -147,7 +146,7 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
                 .orElse(false);
     }
 
-    /** Returns how much a restore checks; empty if it restores. */
+    /** Returns how much the dry run of a restore checks; empty if the request is not a dry run. */
     Optional<DryRunDepth> depth() {
         return only(dryRuns.stream().map(DestructiveRequest::depth)).flatMap(depth -> depth);
     }

@@ -20,7 +20,7 @@ import java.util.List;
  * it was dropped on purpose.
  *
  * <pre>
- *   PUT    …/dropped-tables/{table}?location=    200 and the backups that have a copy, which need not stay for it; ?writer
+ *   PUT    …/dropped-tables/{table}?location=    200 and the backups that have a copy, which rules may now delete; ?writer
  *   DELETE …/dropped-tables/{table}?location=    204: the last copies have to stay again; ?writer
  * </pre>
  */

@@ -73,7 +73,7 @@ public final class ErrorMapping {
         return new Mapped(handler, () -> {});
     }
 
-    /** Returns a handler that also reports each failure of the store. One that is not {@linkplain #wrap wrapped} uses no store. */
+    /** Returns a handler that also reports store failures. A handler that is not {@linkplain #wrap wrapped} uses no store, and is unchanged. */
     static Handler observed(Handler handler, Runnable storeFailed) {
         return handler instanceof Mapped mapped ? new Mapped(mapped.handler(), storeFailed) : handler;
     }
@@ -137,7 +137,6 @@ public final class ErrorMapping {
                         .asException();
     }
 
-    /** Parses a request. */
     @FunctionalInterface
     public interface Parser<T> {
 

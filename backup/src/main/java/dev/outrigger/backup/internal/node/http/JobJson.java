@@ -14,21 +14,15 @@ public final class JobJson {
 
     private JobJson() {}
 
-    /** Returns the whole document. */
     public static byte[] of(Task task) {
         return JsonWriter.object(json -> write(json, task));
     }
 
-    /** Writes the fields of the document. */
     static void write(JsonWriter json, Task task) {
         write(json, task, task.result().json());
     }
 
-    /**
-     * Writes the fields of the document.
-     *
-     * @param result the result to show, as JSON
-     */
+    /** @param result the result to show, as JSON */
     static void write(JsonWriter json, Task task, Optional<String> result) {
         json.field("id", task.id().value())
                 .field("type", task.type())

@@ -26,8 +26,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what jobs are about, and which are parts of others. A part has the token of its backup, or the id of its test restore, so nothing is stored
- * for this. The payloads of the host's jobs are never read. For one request, used by one thread.
+ * Finds the backup or table that each job works on, and which jobs are parts of others. A part has the token of its backup, or the id of its test
+ * restore, so nothing is stored for this. The payloads of the host's jobs are never read. Used by one thread, for one request.
  */
 public final class JobTree {
 
@@ -56,7 +56,7 @@ public final class JobTree {
         this.queue = queue;
     }
 
-    /** What a job is to an operator. */
+    /** How the list of jobs classifies a job for operators. */
     enum Role {
 
         /** Somebody has started it, or would look for it. */
@@ -65,7 +65,7 @@ public final class JobTree {
         /** It is a part of another job of this node. */
         PART,
 
-        /** It is routine that has not failed, or a part of another member's job. */
+        /** It is a routine job that has not failed, or a part of another member's job. */
         BACKGROUND
     }
 
@@ -140,7 +140,7 @@ public final class JobTree {
         return parts.getOrDefault(token(job), List.of());
     }
 
-    /** Returns what a job has in common with its parts. The payload of a test restore has no token. */
+    /** Returns the token that links a job with its parts. A test restore has no token in its payload, so its id is used. */
     private static String token(Task job) {
         return payload(job).optionalString("token").orElse(job.id().value());
     }
@@ -157,7 +157,7 @@ public final class JobTree {
         try {
             return JsonReader.object(job.payload().getBytes(UTF_8));
         } catch (JsonFormatException e) {
-            return NOTHING; // The job fails and says so. It must not cost the list.
+            return NOTHING; // The job fails and says so. The list must still work.
         }
     }
 }

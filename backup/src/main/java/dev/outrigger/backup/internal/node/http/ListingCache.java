@@ -29,10 +29,10 @@ final class ListingCache {
     private final LongSupplier nanoTime;
     private final Map<Location, Kept> kept = new ConcurrentHashMap<>();
 
-    /** The largest that such a client has asked for, so that one listing serves them all. */
+    /** The largest limit that a client of the cache has asked for, so that one listing serves all clients. */
     private final AtomicInteger sharedLimit = new AtomicInteger();
 
-    /** @param ownWrites counted before the listing has begun */
+    /** @param ownWrites the number of this node's writes to the location before the listing began */
     private record Kept(Listing listing, int limit, long ownWrites, long endedAt) {}
 
     ListingCache(Repositories repositories, LongSupplier nanoTime) {
@@ -45,7 +45,7 @@ final class ListingCache {
         return sharedLimit.accumulateAndGet(wanted, Math::max);
     }
 
-    /** Returns a listing that is still valid, and has at least so many backups if they exist. */
+    /** Returns a listing that is still valid, and has at least {@code limit} backups if they exist. */
     Optional<Listing> find(Location location, int limit) {
         return Optional.ofNullable(kept.get(location))
                 .filter(last -> last.ownWrites() == repositories.ownWrites(location))
@@ -65,7 +65,7 @@ final class ListingCache {
         return listing;
     }
 
-    /** An operator who adds a private key expects the page to offer the restore. */
+    /** Checks again which keys are missing, because an operator who adds a private key expects the status page to offer the restore. */
     private Listing withPresentKeys(Listing listing) {
         return new Listing(listing.location(), listing.error(), listing.page().map(this::withPresentKeys));
     }

@@ -18,11 +18,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code /replacement} below the prefix of the admin API: the note of a node that finds backups which its data has not made.
+ * Serves {@code /replacement} below the prefix of the admin API: the replacement notice of a node that finds backups which its data has not made.
  *
  * <pre>
  *   GET    …/replacement    {"replacement":{"message":"…","backups":[…],…}|null,"state":{…}|null}
- *   DELETE …/replacement    204: the note has ended, and rules may delete the older backups
+ *   DELETE …/replacement    204: the notice is dismissed, and rules may delete the older backups
  * </pre>
  */
 public final class ReplacementRoutes {
@@ -61,9 +61,9 @@ public final class ReplacementRoutes {
     private ReplacementRoutes() {}
 
     /**
-     * Returns the note as a line of {@code GET /?verbose}.
+     * Returns the replacement notice as a line of {@code GET /?verbose}.
      *
-     * @param tablesLost tells whether the host has none of the tables of its backups, which needs no new state directory
+     * @param tablesLost tells whether the host has none of the tables of its backups, even if the state directory has survived
      */
     public static LibraryRegistrar.Line statusLine(
             Supplier<Optional<ReplacementNotice>> note, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {

@@ -6,7 +6,7 @@ import dev.outrigger.http.Route;
 import java.util.List;
 
 /**
- * Tells the checks what requests have met, so that the status does not contradict the answer that an operator has just got.
+ * Tells the health checks about the outcome of requests, so that the status does not contradict the response that an operator just got.
  *
  * @param storeFailed called when a request has failed because of a location; must not block
  * @param changed called after each request that may have changed something; must not block

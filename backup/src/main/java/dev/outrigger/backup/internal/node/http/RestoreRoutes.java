@@ -144,7 +144,7 @@ public final class RestoreRoutes {
                 job, tables.encode(json -> json.field("job_id", job.id().value()), more));
     }
 
-    /** Refuses a list that is empty by mistake: it would replace all tables instead of some. */
+    /** Parses the body. Refuses an empty {@code table_names} with {@code overwrite}, since it would replace all tables instead of some. */
     private static RestoreRequest read(JsonObject body) throws RejectedRequestException {
         List<TableName> tables = BackupRequestBody.tables(body);
         RestoreMode mode = body.optionalString("restore_mode")

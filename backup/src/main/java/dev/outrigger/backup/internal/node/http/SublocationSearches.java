@@ -20,7 +20,7 @@ final class SublocationSearches {
 
     static final Duration MAX_TIME = Duration.ofSeconds(5);
 
-    /** A search can cost hundreds of requests. */
+    /** How long the result of a search is reused. A search can cost hundreds of requests. */
     private static final Duration REUSE = Duration.ofMinutes(1);
 
     /** The status page accepts older results, since it can be open for weeks. */
@@ -41,7 +41,7 @@ final class SublocationSearches {
         this.threads = threads;
     }
 
-    /** Searches on the calling thread. A failure makes the result incomplete, since the list itself is right. */
+    /** Searches on the calling thread. A failure only marks the result as incomplete, since the list of backups is still correct. */
     SublocationsWithBackups now(Location location) {
         long begin = nanoTime.getAsLong();
         try {

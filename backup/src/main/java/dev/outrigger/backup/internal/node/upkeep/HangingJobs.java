@@ -11,15 +11,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds jobs of the upkeep that run and make no progress. No later run begins beside such a job. Safe for use by many threads. */
+/** Finds running upkeep jobs that make no progress. Such a job blocks all later runs. Safe for use by many threads. */
 final class HangingJobs {
 
-    /** Long, since a host may pause jobs while it is busy, and a collection reports nothing while it reads manifests. */
+    /** This is long, since a host may pause jobs while it is busy, and a cleanup reports no progress while it reads manifests. */
     static final Duration MAX_STANDSTILL = Duration.ofDays(1);
 
     private Map<Position, Long> reachedAt = Map.of(); // guarded by this
 
-    /** While a job repeats the work of an earlier attempt, only its estimate changes. */
+    /** How far a job has got. This includes its estimate, because nothing else changes while it repeats the work of an earlier attempt. */
     private record Position(TaskId job, long attempt, TaskProgress progress) {
 
         static Position of(Task job) {
@@ -27,7 +27,7 @@ final class HangingJobs {
         }
     }
 
-    /** Compares the jobs with what earlier calls have seen. */
+    /** Returns a problem for each running job whose position has not changed for {@link #MAX_STANDSTILL}. */
     synchronized List<UpkeepProblem> find(List<RecurringJob> recurring, Collection<Task> jobs, long nanoTime) {
         Map<Position, Long> before = reachedAt;
         reachedAt = new HashMap<>();

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /** Finds the problems that the files at one location show. Only reads. Used by one thread, once. */
 final class LocationProblemScan {
 
-    /** One hold is what a lost disk leaves until the restore, and the note of the replacement tells of it. */
+    /** One hold is normal between the loss of a disk and the restore, and the replacement notice already reports it. */
     private static final int MAX_HOLDS = 1;
 
     private static final String REMEDY_FOR_DAMAGE =
@@ -89,7 +89,7 @@ final class LocationProblemScan {
         }
     }
 
-    /** Returns the tables of this writer's backups that were not dropped on purpose, after the survey has run. */
+    /** Returns the tables of this writer's backups that were not dropped on purpose, after the scan has run. */
     Set<TableName> tables() {
         return Set.copyOf(tables);
     }
@@ -162,7 +162,7 @@ final class LocationProblemScan {
         }
     }
 
-    /** The value {@code none} also removes the value of the host, which an operator who has removed the setting may rely on. */
+    /** Returns the advice for a setting that was removed on purpose. {@code none} also removes the host's value, which the operator may rely on. */
     private static String ifRemoved(ForgottenSettingGuard.Forgotten forgotten) {
         String key = forgotten.setting().key();
         return forgotten

@@ -32,13 +32,13 @@ final class LostTables {
         this.host = host;
     }
 
-    /** Takes the tables that the backups at a location have, without those that were dropped on purpose. */
+    /** Records the tables that the backups at a location have, without those that were dropped on purpose. */
     synchronized void update(Location location, Set<TableName> tables) {
         backedUp.put(location, tables);
         due = true;
     }
 
-    /** While the tables are missing, each call asks again: the host may be loading them, or a restore may bring them back. */
+    /** Asks the host after each update, and at each call while the tables are missing: it may be loading them, or a restore may return them. */
     synchronized void askIfDue() {
         if ((due || areLost()) && !call.isRunning()) {
             Set<TableName> expected =

@@ -22,10 +22,10 @@ final class MonitoredLocation {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** Each job of this node makes a survey due, so this is only for what other nodes have done. */
+    /** The time between scans. Each job of this node also triggers a scan, so this interval only detects what other nodes have done. */
     static final Duration INTERVAL = Duration.ofHours(6);
 
-    /** The operator may have acted on another member, or at the store. */
+    /** The time between scans while there is a problem. The operator may have solved it on another member, or at the store. */
     static final Duration INTERVAL_WHILE_STOPPED = Duration.ofMinutes(5);
 
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofMinutes(1);
@@ -55,7 +55,7 @@ final class MonitoredLocation {
     synchronized void startIfDue() {
         long changes = services.metrics().at(location).changes();
         boolean isDue = changes != surveyedChanges || services.nanoTime().getAsLong() - dueAt >= 0;
-        // A new change record is surveyed at once, even while a cleanup or the backup that wrote it still runs.
+        // A new change record triggers a scan at once, even while a cleanup or the backup that wrote it still runs.
         long records = services.repositories().writtenChanges();
         if (!call.isRunning() && (records != surveyedRecords || (isDue && !isCollected()))) {
             forgetOldManifests();
@@ -65,7 +65,7 @@ final class MonitoredLocation {
         }
     }
 
-    /** A survey follows each job, so it reads only new manifests. But one can become unreadable without a new version. */
+    /** Clears the cached manifests now and then. Scans follow each job and read only new ones, but an old one can become unreadable unnoticed. */
     private synchronized void forgetOldManifests() {
         long now = services.nanoTime().getAsLong();
         if (problems().isEmpty() || now - readAllAt >= INTERVAL.toNanos()) {
@@ -74,7 +74,7 @@ final class MonitoredLocation {
         }
     }
 
-    /** A survey waits for a running cleanup, which has the same manifests in memory and makes another survey due. */
+    /** Tells whether a cleanup is running. A scan waits for it, since it has the same manifests in memory and triggers another scan. */
     private boolean isCollected() {
         return services.queue()
                 .tasks(CleanupTask.TYPE)
@@ -104,12 +104,12 @@ final class MonitoredLocation {
         dueAt = services.nanoTime().getAsLong() + pause.toNanos();
     }
 
-    /** Returns the latest result; empty until a survey has succeeded. */
+    /** Returns the latest result; empty until a scan has succeeded. */
     Optional<List<UpkeepProblem>> problems() {
         return call.latest();
     }
 
-    /** Makes a survey due if the last one has found something. */
+    /** Makes a scan due if the last one has found a problem, or the tables are lost. */
     synchronized void repeatIfStopped() {
         if (!problems().orElse(List.of()).isEmpty() || lostTables.areLost()) {
             surveyedChanges = -1;

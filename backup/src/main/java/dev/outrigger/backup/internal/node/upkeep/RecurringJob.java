@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A job of the upkeep that recurs at one location. Tells from the records of jobs whether it keeps failing, so a restart changes nothing.
- * That often shows long before the job is overdue, and retention has no deadline.
+ * An upkeep job that recurs at one location. Decides from the stored job records whether it keeps failing, so a restart changes nothing. Repeated
+ * failures often show long before the job is overdue, and retention has no deadline at all.
  *
  * @param name for people
  * @param failures how many in a row are a problem
@@ -32,13 +32,13 @@ import java.util.stream.Stream;
  */
 record RecurringJob(String type, String name, Location location, int failures, Optional<ScheduledJob> scheduled) {
 
-    /** Jobs that have waited in vain count only after so long. The store may come back, and the check of locations reports it meanwhile. */
+    /** How long jobs may wait for the store before that is a problem. The store may come back, and the location check reports it meanwhile. */
     static final Duration MAX_OUTAGE = Duration.ofHours(6);
 
-    /** After one failure of a verification or a test restore, the next run often has another backup, or more space. */
+    /** One failed verification or test restore is tolerated, because the next run often has another backup, or more space. */
     static final int SCHEDULED_FAILURES = 2;
 
-    /** Retention has no schedule of its own, and the next backup may be days away, or the job of another member. */
+    /** The delay before failed retention is repeated. It has no schedule, and the next backup may be days away, or run on another member. */
     static final Duration RETENTION_RETRY = Duration.ofMinutes(30);
 
     static List<RecurringJob> of(BackupPolicies policies) {
@@ -111,7 +111,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
                         + ", or wait for the next scheduled job"));
     }
 
-    /** Returns the jobs whose records must stay: a weekly job would leave the history between two runs. */
+    /** Returns the jobs whose records must be kept. Otherwise a weekly job would drop out of the history between two runs. */
     Stream<TaskId> jobsToKeep(Collection<Task> newestFirst) {
         List<Task> failed = failedInARow(newestFirst);
         return IntStream.range(0, failed.size())
@@ -129,7 +129,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
                 .toList();
     }
 
-    /** The task that leaves out a run was recorded before the job of the run before it, so its end counts too. */
+    /** Tells whether a failure came after a success. A task that skips a run is older than the previous run's job, so its end time counts too. */
     private boolean follows(Task failed, Task success) {
         return failed.id().compareTo(success.id()) > 0
                 || (!failed.type().equals(type) && endOf(failed).isAfter(endOf(success)));

@@ -26,9 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The check {@code backup-upkeep}: fails while there is a {@link UpkeepProblem} at a location with a policy. Not critical, since the node serves
- * its data all the same. It stores nothing: the location and the records of jobs tell it everything again after a restart. Safe for use by
- * many threads.
+ * The check {@code backup-upkeep}: fails while there is an {@link UpkeepProblem} at a location with a policy. Not critical, since the node serves its
+ * data all the same. It stores nothing: the location and the records of jobs tell it everything again after a restart. Safe for use by many threads.
  */
 public final class UpkeepCheck implements HealthCheck {
 
@@ -36,10 +35,10 @@ public final class UpkeepCheck implements HealthCheck {
 
     public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
 
-    /** Enough for a small directory, and well below the timeout of the check. The next call has the result of a slower survey. */
+    /** How long a call waits for scans: enough for a small directory, well below the check's timeout. The next call reports slower scans. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    /** With the closing sentence, this is below the length at which the action of a result is cut. */
+    /** Leaves room for the closing sentence below the length at which the action of a health result is truncated. */
     private static final int MAX_ACTION_CHARS = 950;
 
     private final JobServices services;
@@ -54,7 +53,7 @@ public final class UpkeepCheck implements HealthCheck {
     /**
      * Starts nothing.
      *
-     * @param roots the writable ones. A node without a policy looks there whether its settings were forgotten
+     * @param roots the writable roots. A node without a policy scans them to find out whether its settings were forgotten
      * @param started tells whether the node runs jobs
      */
     public UpkeepCheck(
@@ -105,7 +104,7 @@ public final class UpkeepCheck implements HealthCheck {
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 
-    /** Returns as many whole remedies as an action can have. A cut would break the requests that they name. */
+    /** Joins as many whole remedies as fit into an action. Truncating one would break the request that it names. */
     private static String action(List<UpkeepProblem> problems) {
         String action = "";
         for (String remedy :
@@ -119,7 +118,7 @@ public final class UpkeepCheck implements HealthCheck {
         return action;
     }
 
-    /** Also repeats retention that has failed. */
+    /** Returns the problems of recurring jobs. Also submits a new cleanup where retention has failed. */
     private List<UpkeepProblem> checkJobs() {
         List<RecurringJob> recurring = services.policies().paused() ? List.of() : unlessPaused;
         Collection<Task> jobs = services.queue().tasks();
@@ -161,7 +160,7 @@ public final class UpkeepCheck implements HealthCheck {
     }
 
     /**
-     * Ends the surveys.
+     * Stops the scans.
      *
      * @param closeStores ends requests that hang
      */

@@ -109,7 +109,7 @@ public final class BackupCatalog {
     }
 
     /**
-     * Lists all backups at once, newest first, for a reader that is no node: nothing is said about retention.
+     * Lists all backups at once, newest first, for a caller that is not a node. The entries say nothing about retention.
      *
      * @param alsoVisitor receives each file of the location
      * @throws IOException if the store fails
@@ -125,7 +125,7 @@ public final class BackupCatalog {
         return entries(scan.finish().backups(), Map.of());
     }
 
-    /** Returns what that list says about one backup. */
+    /** Returns the entry that {@link #listAll} would return for one backup. */
     public static BackupEntry entry(BackupRepository repository, Manifest backup) throws IOException {
         return BackupEntry.of(backup, repository.location().toString(), repository.lockedUntil(backup))
                 .with(repository.verifications().of(backup.id()));

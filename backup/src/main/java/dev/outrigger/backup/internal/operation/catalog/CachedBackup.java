@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTables, Optional<Instant> storedAt) {
 
-    /** An estimate for the entry and its place in the cache. */
+    /** The estimated memory of one entry, including the overhead of the cache. */
     private static final int ENTRY_BYTES = 700;
 
     private static final int RECIPIENT_BYTES = 110;
@@ -32,7 +32,7 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
                 Optional.empty());
     }
 
-    /** A name may contain any character, so its length precedes it. */
+    /** Joins names into one string. A name may contain any character, so its length precedes it. */
     static String pack(Collection<TableName> tables) {
         StringBuilder packed = new StringBuilder();
         tables.forEach(table -> packed.append((char) table.value().length()).append(table.value()));

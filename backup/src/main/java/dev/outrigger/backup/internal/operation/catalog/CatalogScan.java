@@ -76,7 +76,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         this.limit = limit;
     }
 
-    /** What {@link RetentionExplainer} gets from a scan. A list without a node has no retention, and needs nothing. */
+    /** Passes the findings of a scan to {@link RetentionExplainer}. A caller that is not a node has no retention rule, and uses {@link #NONE}. */
     interface Observer {
 
         Observer NONE = new Observer() {};
@@ -172,7 +172,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         return new Page(backups.stream().map(this::keep).sorted(ORDER).toList(), failures.get() == 0, last);
     }
 
-    /** A single failure concerns one backup. Otherwise the store has failed. */
+    /** Throws if all reads have failed, since then the store is at fault. Otherwise a failure concerns only one backup. */
     private void requireOneRead(int failed, int all) throws IOException {
         IOException failure = lastFailure.get();
         if (failure != null && failed > 0 && failed == all) {
@@ -188,7 +188,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         return described.element();
     }
 
-    /** Ends the backups of which no further object follows. Those of {@code b1-cluster-x} can be between those of {@code b1}. */
+    /** Adds the backups whose objects have all been listed. The objects of {@code b1-cluster-x} can sort between those of {@code b1}. */
     private void endBefore(String name) throws IOException {
         while (!described.isEmpty() && !name.startsWith(BackupNames.recordPrefix(described.element().id))) {
             Described backup = described.pop();
@@ -200,7 +200,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         }
     }
 
-    /** A bad result changes the key: it names damaged tables, or the manifest may have rotted without a new version. */
+    /** Returns the cache key. A failed verification changes it, since tables or the manifest may be damaged without a new object version. */
     private VersionMap.Key key(StoredObject manifest, List<VerificationRecordName> results) {
         StringBuilder scope = new StringBuilder(location);
         results.stream().filter(name -> !name.outcome().isFine()).forEach(name -> scope.append(name.file()));
@@ -243,7 +243,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         }
     }
 
-    /** Puts a backup into the cache. Others stay out, so that the first scan of a large location does not displace these. */
+    /** Caches a backup that the page or the rule needs. Others stay out, so that the first scan of a large location does not evict these. */
     private Found keep(Found found) {
         return found.position().timestamp().isEmpty()
                 ? found
@@ -254,7 +254,7 @@ final class CatalogScan implements BackupRepository.Visitor {
         return cache.find(listed.key()).map(backup -> found(listed, backup));
     }
 
-    /** Leaves out tombstones. */
+    /** Reads the manifests, and leaves out tombstones. */
     private List<Found> read(List<Listed> backups) throws IOException {
         return reader.map(backups, Listed::entry, this::read).stream()
                 .flatMap(Optional::stream)
@@ -272,7 +272,7 @@ final class CatalogScan implements BackupRepository.Visitor {
                     ? repository.modifiedAt(new ManifestName(listed.id()))
                     : Optional.empty();
         } catch (BadManifestException e) {
-            // Another version may have been read, and the listed one can be put back from a copy.
+            // Cache this only if the listed version was read, since that version can be put back from a copy.
             if (repository.stat(listed.manifest().name()).equals(Optional.of(listed.manifest()))) {
                 cache.putTimestamp(listed.key(), CatalogCache.CORRUPT);
             }
@@ -301,7 +301,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     private CachedBackup content(Listed listed, BackupEntry entry) throws IOException {
         VerificationHistory results = retention.dependsOnDamage(entry) ? listed.results() : VerificationHistory.NONE;
         CachedBackup backup = CachedBackup.of(entry, repository.verifications().damagedTables(entry.tables(), results));
-        // Most backups have the tables of the one before, and a batch of thousands of tables each would be large.
+        // Most backups have the same tables as the one before. Sharing them keeps a batch small in memory.
         String before = lastTables;
         CachedBackup shared = before.equals(backup.tables()) ? backup.sharing(before) : backup;
         lastTables = shared.tables();

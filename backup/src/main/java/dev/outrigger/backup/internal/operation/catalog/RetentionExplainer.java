@@ -149,7 +149,7 @@ final class RetentionExplainer implements CatalogScan.Observer {
         return texts;
     }
 
-    /** Leaves out the tables that no backup on the page has, since they change nothing for these backups. */
+    /** Evaluates the rule for a page. Ignores tables that no backup on the page has, since they do not affect these backups. */
     private Map<BackupId, String> decide(List<Found> own) throws IOException {
         Map<String, TableName> shown = new HashMap<>();
         own.stream()

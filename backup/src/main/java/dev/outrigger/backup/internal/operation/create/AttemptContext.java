@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What the tables of one {@link BackupAttempt} are written with.
+ * The objects that one {@link BackupAttempt} needs to write its tables.
  *
  * @param size receives the size of each table when it is known
  */
@@ -34,19 +34,18 @@ public record AttemptContext(
         return lock.attemptId();
     }
 
-    /** Returns the series of the backup; empty if it is whole. */
+    /** Returns the series of the backup; empty for a full backup. */
     public Optional<SeriesId> series() {
         return lock.series();
     }
 
-    /** Returns what the backup can reuse; empty if it is whole. The first call lists the series. */
+    /** Returns the earlier shards whose pieces the backup can reuse; empty for a full backup. The first call lists the series. */
     Optional<SeriesBases> bases() throws IOException {
         Optional<BaseCache.Key> key = series().map(series ->
                 new BaseCache.Key(repository.location(), new SeriesMarkName.Member(series, request.id()), id()));
         return key.isEmpty() ? Optional.empty() : Optional.of(baseCache.get(key.get(), repository, context, control));
     }
 
-    /** Returns the files that the attempt has written. */
     public WrittenObjects writtenObjects() {
         return snapshots.writtenObjects();
     }

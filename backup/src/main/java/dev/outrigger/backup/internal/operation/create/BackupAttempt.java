@@ -96,7 +96,7 @@ public final class BackupAttempt {
         this.backupCommit = repository.commitOf(request.id(), context);
     }
 
-    /** Keeps the backup out of a series in which a job that this node does not have is unfinished. Called before the attempt runs. */
+    /** Makes the backup avoid any series that has an unfinished backup of a job unknown to this node. Called before the attempt runs. */
     public void avoidSeriesOf(Predicate<String> isUnknownJob) {
         Predicate<LockRecord> shouldBeKnown =
                 lock -> writer.isOnlyNode() || lock.nodeId().equals(context.nodeId());
@@ -161,7 +161,7 @@ public final class BackupAttempt {
             IncrementalBackupSteps series = new IncrementalBackupSteps(attempt, index, isOfUnknownJob);
             PreCommitFileCheck check = new PreCommitFileCheck(attempt);
             List<ManifestTable> tables;
-            do { // A second time only in a new series, which has no backup that could be damaged.
+            do { // Repeats only in a new series, which has no backup that could be damaged.
                 series.join();
                 tables = new BackupTables(writer, attempt).write();
             } while (!check.passes(tables));
@@ -263,7 +263,7 @@ public final class BackupAttempt {
     }
 
     /**
-     * Removes what this writer has written in vain, and returns the backup if it is the one of this writer.
+     * Removes this writer's unused files, and returns the outcome if the manifest is its own. Otherwise throws a conflict.
      *
      * @param decided the manifest or tombstone of this id
      */
@@ -293,7 +293,7 @@ public final class BackupAttempt {
         Set<SeriesId> left = Stream.concat(lock.flatMap(LockRecord::series).stream(), snapshots.joined().stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         if (decided.status() == ManifestStatus.COMPLETED) { // The pieces of a failed table may fill the store.
-            decided.series().ifPresent(left::remove); // The collection after the backup sweeps that one.
+            decided.series().ifPresent(left::remove); // The cleanup after the backup sweeps that series.
         }
         IncrementalBackupSteps.sweep(context, repository, left);
     }
@@ -327,7 +327,7 @@ public final class BackupAttempt {
                 Optional.empty());
     }
 
-    /** The error of a table may name its files, which only the recipients may know. */
+    /** Hides the error of a table in an encrypted backup, since it may name files that only the recipients may know. */
     private ManifestTable asStored(ManifestTable table) {
         return table.error().isPresent() && repository.files().recipients().encrypt()
                 ? ManifestTable.failed(
@@ -337,7 +337,7 @@ public final class BackupAttempt {
                 : table;
     }
 
-    /** Commits the backup, unless another process has decided about it. Returns what was decided. */
+    /** Commits the backup, unless another process has written a manifest or tombstone first. Returns the one that is stored. */
     private Manifest commit(Manifest manifest) throws IOException, BackupConflictException {
         try {
             backupCommit.requireReadable(manifest);

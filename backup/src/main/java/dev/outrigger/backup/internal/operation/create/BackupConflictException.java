@@ -7,7 +7,6 @@ public final class BackupConflictException extends Exception implements Expected
 
     private static final long serialVersionUID = 1L;
 
-    /** Creates an exception that names the conflict. */
     public BackupConflictException(String message) {
         super(message);
     }

@@ -62,16 +62,16 @@ final class BackupLock {
     private volatile LockRecord lockRecord;
     private BackupNames names;
 
-    /** The lock as this attempt has replaced it last. */
+    /** The stored version of the lock that this attempt wrote last. */
     private Optional<StoredObject> stored = Optional.empty();
 
     private Progress recorded = Progress.NONE;
     private Progress unrecorded = Progress.NONE;
 
-    /** What the complete tables need in the manifest at least. */
+    /** The minimum number of bytes that the complete tables need in the manifest. */
     private long manifestBytes;
 
-    /** Why no more files can be named. Otherwise each further table would wait for a write of its own. */
+    /** Set if the store was too full to write the lock. Further tables then fail at once, instead of each waiting for its own write. */
     private Optional<StoreFullException> full = Optional.empty();
 
     private BackupLock(
@@ -135,7 +135,6 @@ final class BackupLock {
         return lock;
     }
 
-    /** Returns the sequence number of the backup. */
     long sequence() {
         return lockRecord.sequence();
     }
@@ -144,19 +143,19 @@ final class BackupLock {
         return lockRecord.bootId();
     }
 
-    /** Returns the series of the backup; empty if it is whole. */
+    /** Returns the series of the backup; empty for a full backup. */
     Optional<SeriesId> series() {
         return lockRecord.series();
     }
 
-    /** Makes sure that this attempt has written the lock, whose time is then the present one of the store. */
+    /** Writes the lock unless this attempt already has, so that its modification time shows the current time of the store. */
     void refresh() throws IOException {
         if (!isNew && stored.isEmpty()) {
             write(List.of());
         }
     }
 
-    /** Sets the series before the first table. Complete tables of another one do not count any more. */
+    /** Sets the series before the first table. Complete tables of another series are forgotten. */
     void useSeries(Optional<SeriesId> series) throws IOException {
         if (series.equals(lockRecord.series())) {
             return;
@@ -208,7 +207,7 @@ final class BackupLock {
                 return own(table, shards, found);
             }
         }
-        // Other tables check their names meanwhile.
+        // This runs outside the monitor, so that other tables can check their names meanwhile.
         if (found.get().shards().isEmpty() && found.get().suffix().isEmpty() && anyExists(entry(table, shards, ""))) {
             // The names of its archives could not be checked earlier.
             LockedTable unusable = found.get();
@@ -218,7 +217,7 @@ final class BackupLock {
             }
         }
         if (found.isPresent() && hasForeignFiles(found.get())) {
-            // They have come since the lock named them. Whoever releases the lock would remove them.
+            // Somebody else has created these files since the lock named them. Releasing the lock would remove them.
             forget(found.get());
             found = Optional.empty();
         }
@@ -240,7 +239,7 @@ final class BackupLock {
         return entry;
     }
 
-    /** Names the files of a table, and in the same write those of the tables after it. Returns the entry of the first. */
+    /** Reserves the file names of a table and of all later tables in one write of the lock. Returns the entry of the given table. */
     private LockedTable reserve(TableName table, List<Integer> shards) throws IOException {
         if (full.isPresent()) {
             throw full.get();
@@ -253,7 +252,7 @@ final class BackupLock {
         });
         // An earlier attempt may only be paused, so its names are never used again.
         boolean isFirst = isNew && lockRecord.tables().isEmpty();
-        // To check a plain name takes a request, and an unchanged shard of a series needs only three.
+        // A series always uses suffixes: checking a plain name costs a request, and an unchanged shard needs only 3.
         Set<LockedTable> free = isFirst && !names.pieces() ? free(plain) : Set.of();
         Set<TableName> seen = new HashSet<>();
         List<LockedTable> entries = new ArrayList<>();
@@ -352,7 +351,7 @@ final class BackupLock {
         }
     }
 
-    /** Writes the lock again if a process that was paused has replaced it. Members would refuse all further tables. */
+    /** Writes the lock again if a process that was paused has replaced it. Otherwise members would refuse all further tables. */
     synchronized void restoreIfReplaced() throws IOException {
         if (stored.isPresent()
                 && repository

@@ -19,7 +19,6 @@ public record BackupReference(BackupId id, String location) {
                         .map(location -> new BackupReference(new BackupId(id), location)));
     }
 
-    /** Writes what {@link #read} reads. */
     public void write(JsonWriter json) {
         json.field("backup_id", id.clientId()).field("location", location);
     }

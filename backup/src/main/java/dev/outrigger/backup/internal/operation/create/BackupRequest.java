@@ -30,7 +30,6 @@ public record BackupRequest(
         Optional<RuleName> rule,
         Requester requester) {
 
-    /** Who wants a backup. */
     public enum Requester {
         OPERATOR,
         SCHEDULE,

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Adds up the size of a backup before compression, and announces it to the job when that of all tables is known. Used by one thread. */
+/** Adds up the uncompressed size of a backup, and reports it to the job once the sizes of all tables are known. Used by one thread. */
 public final class BackupSize {
 
     private final JobControl control;

@@ -55,7 +55,7 @@ public final class BackupSnapshots implements AutoCloseable {
     /** The series in which all shards so far were written. */
     private Optional<SeriesId> series = Optional.empty();
 
-    /** The tables whose snapshots are of one moment, and those among them that the host could not take. */
+    /** The tables whose snapshots were requested for the same moment, including those that have failed. */
     private final Set<TableName> together = new LinkedHashSet<>();
 
     private final Map<TableName, TableException> failed = new HashMap<>();
@@ -76,7 +76,7 @@ public final class BackupSnapshots implements AutoCloseable {
         }
     }
 
-    /** Creates the snapshots of a backup that has the disk to itself. */
+    /** Creates an instance that does not limit the disk space of its snapshots. */
     public BackupSnapshots() {
         this(SnapshotSpaceLimit.unlimited());
     }
@@ -120,7 +120,7 @@ public final class BackupSnapshots implements AutoCloseable {
         return joined;
     }
 
-    /** Sets the series. If it changes, all is written again, from new snapshots, so that the tables can still be of one moment. */
+    /** Sets the series. If it changes, all tables are written again from new snapshots, so that they can still be from the same moment. */
     void useSeries(Optional<SeriesId> other) {
         if (!other.equals(series)) {
             series = other;
@@ -172,7 +172,7 @@ public final class BackupSnapshots implements AutoCloseable {
                 failures.add(e);
             }
         }
-        for (Throwable failure : failures) { // Only now, when each snapshot is open here or closed.
+        for (Throwable failure : failures) { // Throw only after each snapshot is registered or closed.
             Interrupts.throwIfInterrupted(failure);
             if (failure instanceof OutOfMemoryError e) {
                 throw e;
@@ -239,7 +239,7 @@ public final class BackupSnapshots implements AutoCloseable {
         return tables;
     }
 
-    /** Remembers something that the job's result must say. Returns false if it is known. */
+    /** Adds a warning for the result of the job. Returns false if it was added before. */
     boolean addWarning(BackupWarning warning) {
         return warnings.add(warning);
     }

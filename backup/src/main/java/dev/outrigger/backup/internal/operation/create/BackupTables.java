@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Writes the tables of one {@link BackupAttempt}. A table that fails costs only itself. Used by one thread, once. */
+/** Writes the tables of one {@link BackupAttempt}. A table that fails does not affect the others. Used by one thread, once. */
 final class BackupTables {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -43,7 +43,7 @@ final class BackupTables {
     private List<TableName> requested = List.of();
     private boolean storeWasFull;
 
-    /** A table that has found the store full. */
+    /** A table that did not fit into the store. */
     private record Unfit(TableName table, long bytes, StoreFullException reason) {}
 
     BackupTables(TableWriter writer, AttemptContext attempt) {
@@ -113,7 +113,7 @@ final class BackupTables {
         }
     }
 
-    /** Returns whether the table may begin. */
+    /** Waits until the table may begin. Returns false if a stale snapshot or a full store must be handled first. */
     private boolean awaitTurn(RunningTables running, TableName table) throws IOException, BackupConflictException {
         while (stale.isEmpty() && unfit.isEmpty()) {
             Optional<RunningTables.Running> ended = storeWasFull ? running.awaitAny() : running.awaitTurn(table);
@@ -125,7 +125,7 @@ final class BackupTables {
         return false;
     }
 
-    /** One table may have taken the space of those beside it. So they get another try when its files are gone, one at a time. */
+    /** Fails the largest table that did not fit, since it may have taken the others' space. They are retried one by one once its files are gone. */
     private void failLargestUnfit() throws IOException {
         if (!unfit.isEmpty()) {
             Unfit largest = Collections.max(unfit, Comparator.comparingLong(Unfit::bytes));
@@ -142,7 +142,7 @@ final class BackupTables {
                         "Table " + table.getKey()
                                 + " needed a second snapshot, which copies all files except unchanged immutable ones",
                         String.valueOf(table.getValue().getMessage())));
-                // What was written stays until the backup is decided: a later attempt may have taken it over.
+                // The written files stay until the commit or abort, since a later attempt may have taken them over.
                 List<TableName> again = snapshots.retake(table.getKey(), attempt.context());
                 again.forEach(done::remove);
                 expect(again);

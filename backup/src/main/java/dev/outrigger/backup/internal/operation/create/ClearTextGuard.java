@@ -28,7 +28,7 @@ public final class ClearTextGuard {
     private final BackupRepository.Opener repositories;
     private final Optional<String> refusalOfAll;
 
-    /** Knows the backups from which a writer that has none of its own may have its data. */
+    /** Knows which backups the node's data may come from. That matters if its writer has no backup of its own yet. */
     public interface Predecessors {
 
         /** Tells whether the node's data has made a backup of its writer, or was restored from it or a later one. */
@@ -48,7 +48,7 @@ public final class ClearTextGuard {
         }
     }
 
-    /** @param refusalOfAll why this node writes nothing in clear, whatever the location shows; with the remedy */
+    /** @param refusalOfAll if present, why this node refuses all unencrypted backups, whatever the location contains; includes the remedy */
     public ClearTextGuard(
             Predecessors predecessors, BackupRepository.Opener repositories, Optional<String> refusalOfAll) {
         this.predecessors = predecessors;
@@ -57,7 +57,7 @@ public final class ClearTextGuard {
     }
 
     /**
-     * Returns why an attempt must not write in clear, with the remedy; empty if it may.
+     * Returns why an attempt must not write an unencrypted backup, with the remedy; empty if it may.
      *
      * @param members the answers of the other members
      * @param index of the writer
@@ -138,7 +138,7 @@ public final class ClearTextGuard {
         if (noted.isPresent()) {
             return Optional.of("this node may replace the one that made the encrypted backup " + noted.get());
         }
-        // The restore of the backup that the note names ends the note, before the first backup is made.
+        // Restoring the backup that the replacement notice names ends the notice before the first backup is made.
         List<BackupReference> restored = Stream.concat(
                         predecessors.restored().stream(), members.stream().flatMap(other -> other.restored().stream()))
                 .toList();
@@ -162,7 +162,7 @@ public final class ClearTextGuard {
             if (e instanceof StoreException outage && backup.location().equals(target.toString())) {
                 throw outage;
             }
-            // Another location may be gone for ever, and must not keep this one without backups.
+            // Another location may be gone for ever, and that must not block backups to this one.
             return unknown(backup.id(), e).encrypt();
         }
     }

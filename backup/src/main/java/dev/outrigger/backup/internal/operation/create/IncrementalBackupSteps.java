@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The steps that an attempt has in addition if its backup is incremental. They do nothing for a whole one. Used by one thread. */
+/** The additional steps of an attempt at an incremental backup. They do nothing for a full backup. Used by one thread. */
 final class IncrementalBackupSteps {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -31,7 +31,7 @@ final class IncrementalBackupSteps {
     private final List<WriterIndexEntry> index;
     private final Predicate<LockRecord> isOfUnknownJob;
 
-    /** @param index of the writer, from before the lock */
+    /** @param index the index of the writer, as it was read before the lock was taken */
     IncrementalBackupSteps(AttemptContext attempt, List<WriterIndexEntry> index, Predicate<LockRecord> isOfUnknownJob) {
         this.index = index;
         this.isOfUnknownJob = isOfUnknownJob;
@@ -39,7 +39,7 @@ final class IncrementalBackupSteps {
         this.repository = attempt.repository();
     }
 
-    /** Chooses the series, and writes the member file. Nobody may read a base before this has returned. */
+    /** Chooses the series, and writes the backup's membership file. No earlier backup may be read for reuse before this returns. */
     void join() throws IOException {
         Optional<SeriesId> series = choose();
         attempt.snapshots().useSeries(series);
@@ -76,7 +76,10 @@ final class IncrementalBackupSteps {
         return Optional.of(chosen);
     }
 
-    /** Sweeps the series of a backup that was not committed. Nobody shares its runs, so no list is read. A failure costs only space, until the next cleanup. */
+    /**
+     * Removes the pieces of a backup that was not committed. No other backup shares its piece groups, so no piece list is read. A failure only wastes
+     * space until the next cleanup.
+     */
     static void sweep(BackupContext context, BackupRepository repository, Set<SeriesId> series)
             throws InterruptedIOException {
         try {

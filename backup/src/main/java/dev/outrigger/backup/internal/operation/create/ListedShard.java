@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * A shard and its files.
  *
- * @param files all files of the shard, in the list of the host, which may create them when they are read
+ * @param files all files of the shard. This is the host's own list, which may create its elements lazily
  */
 public record ListedShard(ShardSnapshot snapshot, List<ShardFile> files) {
 

@@ -20,7 +20,7 @@ record ListedTable(TableName name, TableDescription description, List<ListedShar
      * @throws Exception if the host failed
      */
     static ListedTable of(TableName table, TableSnapshot snapshot, int parallelShards) throws Exception {
-        // The library's own snapshot has its list already.
+        // The library's own snapshots have already listed their files, so they need no threads.
         int threads = snapshot instanceof DetachedSnapshot ? 0 : parallelShards;
         List<ListedShard> shards = ListedShard.list(ListedShard.sorted(table, snapshot.shards().stream()), threads);
         return new ListedTable(table, snapshot.description(), shards);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class LockWriteSchedule {
 
-    /** Writes that never wait, so that a small backup takes no second. */
+    /** The number of first writes that are not delayed, so that a small backup can finish within a second. */
     private static final int FREE_WRITES = 3;
 
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -22,10 +22,10 @@ final class LockWriteSchedule {
     /** Slow tables are recorded in this many steps. */
     private static final int STEPS = 8;
 
-    /** Large tables are recorded when their files are this many times as long as the lock. */
+    /** Large tables are recorded when their files are this many times as large as the lock. */
     private static final int DATA_PER_LOCK = 100;
 
-    /** What is recorded already may be at most this many times as large as those tables. So the intervals grow. */
+    /** Large tables are recorded only if the data recorded so far is at most this many times their size. So the intervals grow. */
     private static final int GROWTH = 4;
 
     private int writes;

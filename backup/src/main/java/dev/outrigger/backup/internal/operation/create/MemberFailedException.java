@@ -7,7 +7,6 @@ public final class MemberFailedException extends Exception implements ExpectedFa
 
     private static final long serialVersionUID = 1L;
 
-    /** @param message says which shards are not written, and why */
     public MemberFailedException(String message) {
         super(message);
     }

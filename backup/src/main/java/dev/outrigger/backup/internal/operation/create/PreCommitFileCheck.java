@@ -86,7 +86,7 @@ final class PreCommitFileCheck {
                     + " stores all data again. Set s3-storage-class to a class that needs no restore before"
                     + " reading, such as STANDARD_IA.");
         }
-        // A list that has the right hash needs no second request, except to learn how long it is locked.
+        // A piece list whose hash matched needs no second request, except to learn how long it is locked.
         if (!areListsRead || areAllLocked()) {
             requireUnchanged(lists, lookUp(lists));
         }

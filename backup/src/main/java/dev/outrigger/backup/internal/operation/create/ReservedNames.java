@@ -20,7 +20,7 @@ final class ReservedNames {
     private final Map<TableName, Integer> requests = new HashMap<>();
     private final Set<Integer> reachedCounts = new HashSet<>();
 
-    /** Grows only when two tables have needed as many, so that a single table does not multiply the length of the lock. */
+    /** The most entries reserved for a table. Grows only when two tables have needed more, so that one table cannot inflate the lock. */
     private int maxPerTable = 4;
 
     void add(LockedTable entry) {
@@ -37,7 +37,7 @@ final class ReservedNames {
     }
 
     /**
-     * Takes an entry that lists some shards.
+     * Removes and returns an unused entry that lists all the given shards.
      *
      * @param orNone whether an entry without shards will do
      */
@@ -55,7 +55,7 @@ final class ReservedNames {
         return found;
     }
 
-    /** Returns how many entries a table lacks if it needs as many as another one did: a member that fails mostly fails for each table. */
+    /** Returns how many more entries a table needs to have as many as {@code like} used. A member that fails usually fails for each table. */
     int lacking(TableName table, TableName like) {
         return Math.min(maxPerTable, requests.getOrDefault(like, 1)) - of(table).size();
     }

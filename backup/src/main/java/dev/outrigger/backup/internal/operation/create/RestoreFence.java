@@ -8,7 +8,7 @@ import java.io.IOException;
  */
 public interface RestoreFence {
 
-    /** For tables that nobody restores. */
+    /** A fence that never stops an attempt, for tables that are never restored. */
     RestoreFence NONE = new RestoreFence() {};
 
     /** Asks the store whether an earlier attempt has left work that this one would continue. */

@@ -80,7 +80,7 @@ final class ResumedTableVerifier {
         return true;
     }
 
-    /** Reads the pieces that this backup has written. Those of earlier backups are looked at as any writer does. */
+    /** Reads the pieces that this backup has written. Pieces of earlier backups get only the check that every backup makes before reuse. */
     private boolean haveIntactPieces(ManifestTable table) throws IOException {
         if (table.series().isEmpty()) {
             return true;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningTables implements AutoCloseable {
 
-    /** No table begins beside so much data. Its snapshot would only grow old, and its list of files take memory. */
+    /** No further table begins while the running ones have this size. Its snapshot would only age, and its file list would use memory. */
     static final long MAX_BYTES = 64 << 20;
 
     private final AttemptContext attempt;
@@ -34,13 +34,12 @@ public final class RunningTables implements AutoCloseable {
     /** The oldest is first. */
     private final List<Running> running = new ArrayList<>();
 
-    /** Gets a permit whenever a table has ended. That takes no memory, so a full heap leaves no job waiting. */
+    /** Gets a permit whenever a table has ended. That allocates nothing, so the job wakes up even if the heap is full. */
     private final Semaphore changes = new Semaphore(0);
 
     /** Null until the first table, since the coordinator of a cluster needs none. */
     private @Nullable ShardWorkers workers;
 
-    /** One table. */
     final class Running {
 
         final TableName name;
@@ -114,7 +113,7 @@ public final class RunningTables implements AutoCloseable {
         }
     }
 
-    /** The phase names the oldest table, which is the one to look at if the job gets nowhere. */
+    /** Names the oldest running table in the job's phase, since that is the one to look at if the job is stuck. */
     private void continuePhase(long bytes, int shards) {
         attempt.control().continuePhase("table " + running.get(0).name, bytes, shards);
     }
@@ -164,8 +163,8 @@ public final class RunningTables implements AutoCloseable {
         }
         Optional<OpenTable> open = snapshots.find(next);
         if (open.isPresent()) {
-            // A large table would be written in vain if a snapshot of its moment turns out to be stale.
-            // One that is partly written begins a phase, in which that part counts as done.
+            // A large table waits, since it would be written in vain if a snapshot taken with it turns out to be stale.
+            // A partly written table waits too, since it begins a new phase in which that part counts as done.
             return open.get().written().isEmpty() && open.get().files().tarBytes() < MAX_BYTES;
         }
         // A host's own source may pause the next engine, whose shards would then wait behind the uploads of these.
@@ -174,7 +173,7 @@ public final class RunningTables implements AutoCloseable {
                 && snapshots.space().hasRoomBeside(bytes);
     }
 
-    /** Lets no further shard be read, and returns the tables, which may still be running. */
+    /** Prevents further shards from being read, and returns the tables, which may still be running. */
     List<Running> stop(Throwable reason) {
         running.forEach(table -> table.table.shards().stop(reason));
         return List.copyOf(running);

@@ -42,16 +42,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardBackup {
 
-    /** zstd gives each of its workers this much, so they gain nothing for a shorter tar. */
+    /** zstd gives each worker thread this many bytes, so workers do not speed up a shorter tar. */
     private static final long MIN_BYTES_FOR_WORKERS = 2 << 20;
 
-    /** Buffers grow in steps, and a node with small shards may have a small heap. */
+    /** The memory estimate as a multiple of the archive's size. Buffers grow in steps, and a node with small shards may have a small heap. */
     private static final int COPIES_OF_ARCHIVE = 2;
 
-    /** The pieces have a limit of their own, so an incremental shard holds only its lists. They count as this part of the tar. */
+    /** The assumed ratio of a tar's size to that of its piece lists. Only the lists count for an incremental shard: pieces have their own limit. */
     private static final int TAR_PER_LISTS = 32;
 
-    /** A base that is too long to stay in memory counts as much as a large shard. */
+    /** The weight of the previous backup's piece list, chosen so that a list too long to stay in memory counts as much as a large shard. */
     private static final int COPIES_OF_BASE = 32;
 
     private final ShardWorkers workers;
@@ -71,13 +71,13 @@ public final class ShardBackup {
     /** Is told how the writing of the shards proceeds. Called by several threads. */
     public interface Listener {
 
-        /** Receives a line that the job's log has got about why a shard is read in full. There is at most one for each reason. */
+        /** Receives each line of the job's log that says why a shard is read in full. There is at most one for each reason. */
         default void explained(String line) {}
 
         /** Adds to a counter in the result of the backup. */
         void count(BackupStatistic statistic, long amount);
 
-        /** Called before an archive is begun. Waits until it may be. */
+        /** Called before an archive is created. Blocks until that is allowed. */
         default void beforeCreate() throws Exception {}
 
         /** Called when an archive is complete. Throws if it must not be committed. */
@@ -153,7 +153,7 @@ public final class ShardBackup {
         new ShardThreads("backup", isOnly && mayRunHere ? 0 : threads).run(work);
     }
 
-    /** Lets no further shard be read. Those that have begun to read run to their end. */
+    /** Prevents further shards from being read. Those that have begun to read run to their end. */
     void stop(Throwable reason) {
         failure.compareAndSet(null, reason);
     }

@@ -3,24 +3,24 @@ package dev.outrigger.backup.internal.operation.create;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the shards that one job has under way, in all its tables. Only the parallel shards of the settings read and compress. One more
- * large shard may wait for the store meanwhile, or as many small ones as fit into the same memory. Safe for use by many threads.
+ * Limits how many shards one job works on at once, over all its tables. Only the configured number of shards read and compress. One more large shard
+ * may wait for the store meanwhile, or as many small ones as fit into the same memory. Safe for use by many threads.
  */
 final class ShardConcurrencyLimits {
 
-    /** What a large shard holds while it waits: one part of an upload. */
+    /** The memory that a large shard holds while it waits: one part of an upload. */
     private static final int LARGE_BYTES = 8 << 20;
 
     private final int parallelShards;
     private final int maxBytes;
 
-    /** What a shard counts at least, so that the store gets no more requests than it takes. */
+    /** The minimum memory that is counted for a shard, so that the store's limit of concurrent requests is kept. */
     private final int minBytes;
 
     private final Semaphore memory;
     private final Semaphore readers;
 
-    /** Can be closed again. Used by one thread. */
+    /** A share of a semaphore. It may be closed more than once. Used by one thread. */
     static final class Permit implements AutoCloseable {
 
         private final Semaphore semaphore;
@@ -63,12 +63,12 @@ final class ShardConcurrencyLimits {
         this.readers = new Semaphore(parallelShards, true);
     }
 
-    /** Returns how many shards can be under way if each holds so many bytes. */
+    /** Returns how many shards can be in progress if each holds the given amount of memory. */
     int shards(long bytes) {
         return parallelShards == 0 ? 0 : maxBytes / counted(bytes);
     }
 
-    /** Returns the permit to begin a shard that holds so many bytes while it waits. */
+    /** Returns the permit to begin a shard that holds the given amount of memory while it waits. */
     Permit toBegin(long bytes) {
         return new Permit(memory, Math.min(maxBytes, counted(bytes)));
     }

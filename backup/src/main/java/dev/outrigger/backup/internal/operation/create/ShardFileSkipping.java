@@ -16,8 +16,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for each file of a shard whether it is skipped, and compares the known files that are read. Any doubt means reading the file. The
- * rules are in the description of the package {@code known}. Used by one thread, once.
+ * Decides for each file of a shard whether it is skipped, and compares the known files that are read. Any doubt means reading the file. The rules are
+ * in the description of the package {@code knownfiles}. Used by one thread, once.
  */
 final class ShardFileSkipping implements FileSkipping {
 
@@ -28,7 +28,7 @@ final class ShardFileSkipping implements FileSkipping {
     private final Optional<PieceWriter> run;
     private final Optional<Sha256> base;
 
-    /** Null while the shard is unknown and has shown no immutable file, so that other hosts need no memory. */
+    /** Null while the shard is unknown and no immutable file was seen, so that hosts without such files use no memory for it. */
     private @Nullable KnownShardUpdate update;
 
     /** The identified file that is being read. */
@@ -43,8 +43,8 @@ final class ShardFileSkipping implements FileSkipping {
     private record Reading(ImmutableFile file, FileIdentity identity, boolean wasAtRest, int firstLine) {}
 
     /**
-     * @param run writes the pieces; empty for a whole backup, which only compares
-     * @param base the hash of the list from which the run takes its lines
+     * @param run writes the pieces; empty for a full backup, which only compares files
+     * @param base the hash of the previous backup's piece list, from which the lines of skipped files are copied
      */
     ShardFileSkipping(
             TableFileSkipping table,
@@ -110,7 +110,7 @@ final class ShardFileSkipping implements FileSkipping {
         }
     }
 
-    /** Adds the lines of a file from the base, or returns why it has added none. */
+    /** Copies the lines of a file from the previous backup's piece list, or returns why that is not possible. */
     private Optional<FullReadReason> tryCopy(
             ShardFile file, KnownShardUpdate known, Optional<KnownShardUpdate.InBase> inBase) throws IOException {
         if (run.isEmpty()) {
@@ -136,7 +136,7 @@ final class ShardFileSkipping implements FileSkipping {
     private OptionalInt read(FullReadReason why) {
         if (whyRead == null || why.compareTo(whyRead) > 0) {
             whyRead = why;
-            // These hold for all files. Whoever watches a long backup wants to know them now.
+            // These reasons apply to all files, so log them now for an operator who watches a long backup.
             if (why.compareTo(FullReadReason.CHANGE_RECORD) >= 0 && !hasSkipped) {
                 table.log(shard, why);
             }
@@ -172,7 +172,7 @@ final class ShardFileSkipping implements FileSkipping {
     void finish(String hash) throws IOException, InterruptedException {
         update(false).ifPresent(known -> known.finish(run.map(any -> new Sha256(hash))));
         table.recordDifferences();
-        // Without a base nobody expects anything else of a host that declares no large file.
+        // If there is no earlier backup and no large immutable file, a full read is expected and is not logged.
         if (whyRead != null
                 && !hasSkipped
                 && (whyRead.compareTo(FullReadReason.NOT_DECLARED) > 0 || base.isPresent())) {

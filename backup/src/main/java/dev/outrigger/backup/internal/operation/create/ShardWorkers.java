@@ -21,7 +21,7 @@ public final class ShardWorkers implements AutoCloseable {
     final ShardConcurrencyLimits limits;
     final TablesWithChangeRecords changedTables;
 
-    /** Also for archives: their parts need the memory that readers would use. */
+    /** Also used for the archives of full backups, since their upload parts need the memory that piece readers would use. */
     final PieceWorkers pieces;
 
     private final AtomicBoolean recordsDamage = new AtomicBoolean();
@@ -44,7 +44,7 @@ public final class ShardWorkers implements AutoCloseable {
                 && repository.requests().limit() > 1;
     }
 
-    /** Runs work that compresses. The C library keeps the memory of a compressor for each thread that has had one, so only a few do. */
+    /** Runs compression on a small pool, because the C library keeps the memory of a compressor for each thread that has ever used one. */
     <T> T compress(Callable<T> work) throws Exception {
         if (!overlaps() || context.parallelShards() == 0) {
             return work.call();

@@ -30,7 +30,7 @@ public final class TableBackup {
     }
 
     /**
-     * Chooses the names of some shards' archives and of the table's metadata. The lock has them before the files are written.
+     * Chooses the names of some shards' archives and of the table's metadata. They are recorded in the lock before the files are written.
      *
      * @return the names, which nobody has used and nobody else will
      * @throws TooManyShardsException if the manifest cannot list the shards

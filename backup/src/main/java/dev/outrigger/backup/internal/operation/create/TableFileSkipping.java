@@ -30,7 +30,7 @@ final class TableFileSkipping {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** Shared, since a look takes time for each descriptor of the process. */
+    /** Shared by all shards, since the check has to inspect each file descriptor of the process. */
     final IdleFileCheck survey = new IdleFileCheck();
 
     private final BackupContext context;
@@ -65,7 +65,7 @@ final class TableFileSkipping {
                 : files.find(repository.location(), context.writer());
     }
 
-    /** Records what an earlier attempt or backup has found and could not record, and forgets what is gone. Called before the shards. */
+    /** Records the file changes that an earlier attempt or backup could not record, and forgets dropped data. Called before the shards. */
     void begin() throws IOException, InterruptedException {
         if (known.isPresent()) {
             recordDifferences();
@@ -111,7 +111,7 @@ final class TableFileSkipping {
         }
     }
 
-    /** Returns when each difference that this process has found at the location has a record there. */
+    /** Blocks until each file change that this process has found for the location has a change record there. */
     void recordDifferences() throws IOException, InterruptedException {
         if (known.isPresent()) {
             known.get().differences().recordAll(this::writeRecord);
@@ -137,7 +137,7 @@ final class TableFileSkipping {
                 + earlier.clientId() + ". The backup stores what the disk has now. Check the disk.");
     }
 
-    /** Prefers a backup that can be restored: the last one that had the files may have failed. */
+    /** Returns the backup with the earlier content. Prefers one that can be restored, since the last one that stored the files may have failed. */
     private BackupId earlier(Finding finding) throws IOException {
         Optional<BackupId> committed = finding.committedIn().filter(id -> !id.equals(finding.storedIn()));
         boolean isBetter = committed.isPresent()

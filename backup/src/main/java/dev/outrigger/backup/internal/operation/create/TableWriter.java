@@ -41,7 +41,7 @@ public interface TableWriter {
      */
     Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running) throws Exception;
 
-    /** Removes what was written for a table that has failed, if that is safe before the backup is decided. */
+    /** Removes what was written for a table that has failed, if that is safe before the backup is committed or aborted. */
     default void discard(ManifestTable failed, AttemptContext attempt) throws IOException {}
 
     /** Returns the error of a table that is requested and does not exist, or was dropped during the backup. */

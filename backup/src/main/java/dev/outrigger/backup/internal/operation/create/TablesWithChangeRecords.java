@@ -28,7 +28,7 @@ final class TablesWithChangeRecords {
         return listed.test(table);
     }
 
-    /** Called when the job has written a record. */
+    /** Discards the cached listing. Called when the job has written a change record. */
     synchronized void forget() {
         listed = null;
     }

@@ -91,7 +91,7 @@ public final class BackupDeletion {
      * @param backups of the writer, from which the ids were chosen; empty to delete even the last good copy of a table
      * @param by one of the {@link DeletionReasons}
      * @param rejected receives the backups that stay, with the reason
-     * @return the others
+     * @return the backups that were deleted
      */
     List<BackupId> begin(
             List<BackupId> ids, Optional<WriterBackups> backups, String by, BiConsumer<BackupId, String> rejected)
@@ -188,7 +188,7 @@ public final class BackupDeletion {
         }
     }
 
-    /** Replaces the manifest of a backup of which it is decided that it is deleted. */
+    /** Replaces the manifest by a tombstone, after the deletion has been decided. */
     void complete(BackupId id, BackupMarker decided) throws IOException {
         TombstoneDetails deletion = new TombstoneDetails(
                 context.clock().instant().truncatedTo(ChronoUnit.SECONDS), decided.node(), decided.deletedBy());
@@ -221,7 +221,7 @@ public final class BackupDeletion {
     /**
      * Removes the files of several deleted backups.
      *
-     * @param series is swept even if none of them is in it
+     * @param series a series that is swept even if none of the backups belongs to it
      */
     public CleanupResult finish(List<BackupId> ids, Optional<SeriesId> series, JobControl control) throws IOException {
         return finish(ids, series, SweepReadPolicy.ALWAYS, control);
@@ -230,7 +230,7 @@ public final class BackupDeletion {
     /**
      * Removes the files of deleted backups, and the pieces that only they have used.
      *
-     * @param reading tells where single pieces are removed now
+     * @param reading decides in which series the sweep reads piece lists to remove single pieces
      */
     public CleanupResult finish(
             List<BackupId> ids, Optional<SeriesId> series, SweepReadPolicy reading, JobControl control)
@@ -246,13 +246,13 @@ public final class BackupDeletion {
                     control,
                     batch -> removeFiles(batch, control, report)
                             .forEach(tombstone -> withoutFiles.put(tombstone.id(), tombstone.deletion())));
-            report.sweepEarly(); // While the tombstones still tell the next attempt their series.
+            report.sweepEarly(); // Sweep while the tombstones still name their series for a next attempt.
             finish(withoutFiles, report);
         }
         return report.finish(0);
     }
 
-    /** Returns the tombstones of the backups that are deleted, and whose files are removed now. */
+    /** Removes the files of the deleted backups in a batch, and returns their tombstones. */
     private static List<Manifest> removeFiles(
             List<ManifestBatchReader.Result> batch, JobControl control, RemovalReport report) throws IOException {
         List<Manifest> tombstones = batch.stream()

@@ -61,7 +61,7 @@ public final class BackupExpiration {
         this(context, repository, control, new BackupSummaryCache());
     }
 
-    /** @param remembered saves the reading of manifests as long as the rule deletes nothing */
+    /** @param remembered a cache that avoids reading manifests again as long as the rule deletes nothing */
     public BackupExpiration(
             BackupContext context, BackupRepository repository, JobControl control, BackupSummaryCache remembered) {
         this.remembered = remembered;
@@ -82,7 +82,7 @@ public final class BackupExpiration {
         return apply(() -> rule);
     }
 
-    /** Records an operator's settings at the location, and then does the same with the rule that they and the recorded ones make. */
+    /** Records an operator's retention settings at the location. Then deletes the backups that neither they nor the recorded ones keep. */
     public List<BackupId> run(ForgottenSettingGuard settings) throws IOException {
         try {
             settings.record(repository, context.writer());
@@ -115,8 +115,8 @@ public final class BackupExpiration {
             if (deletes) {
                 backups = writerBackups.readAfresh();
             }
-            // Again, so that a paused process applies no old record to newer backups.
-            // A calendar or an age that is new finds no dates, and keeps all.
+            // Read the rule again, so that a paused process does not apply outdated settings to newer backups. If it
+            // has gained a calendar or an age, the dates were not read, so it keeps all backups.
             rule = reader.read();
         } catch (UnreadableKeepRecordException e) {
             reportSkipped(e);
@@ -213,7 +213,7 @@ public final class BackupExpiration {
         return deleted;
     }
 
-    /** Removes deleted backups from the index, which their writer does not do any more. The last one stays, in case the writer returns. */
+    /** Removes deleted backups from the index, since their writer is gone. The newest entry stays, in case the writer returns. */
     private void removeEntries(WriterName writer, List<WriterBackup> newestFirst, Set<BackupId> deleted)
             throws IOException {
         List<WriterIndexEntry> entries = newestFirst.stream()
@@ -224,7 +224,7 @@ public final class BackupExpiration {
         repository.requests().forEach(entries, repository.index()::remove);
     }
 
-    /** Compares with the time at which the store received the manifest. The clock of this node does not matter. */
+    /** Tells whether a backup matches. Its age counts from when the store received the manifest, so this node's clock does not matter. */
     private boolean isSelected(WriterBackup backup, BackupSelection selection) throws IOException {
         control.throwIfStopped();
         if (backup.sequence() >= selection.end()
@@ -259,7 +259,7 @@ public final class BackupExpiration {
                 reason);
     }
 
-    /** Returns the oldest first, so that an interruption leaves no gap. */
+    /** Returns the expired backups, the oldest first, so that an interrupted deletion leaves no gap. */
     private List<BackupId> expired(Optional<RetentionRule> rule, List<WriterBackup> backups) {
         Map<BackupId, RetentionDecision> decisions =
                 Retention.decide(rule, backups, context.names().get(), repository.location());

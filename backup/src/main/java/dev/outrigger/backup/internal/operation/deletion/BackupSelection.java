@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param rule for which they were made; empty for all
  * @param before the store received their manifests before this time; empty for all
  * @param last whether to delete the last good copies of tables too
- * @param end only backups with a lower sequence number: later ones are begun after the request, for which a job can wait a day
+ * @param end selects only lower sequence numbers. This spares backups that began after the request, whose job can wait for a day
  */
 public record BackupSelection(
         WriterName writer, Optional<RuleName> rule, Optional<Instant> before, boolean last, long end) {
@@ -28,7 +28,6 @@ public record BackupSelection(
         return new BackupSelection(writer, rule, before, last, sequence);
     }
 
-    /** Writes the fields of this record. */
     public void write(JsonWriter json) {
         json.field("writer", writer.value())
                 .field("rule", rule.map(RuleName::value).orElse(null))
@@ -37,7 +36,6 @@ public record BackupSelection(
                 .field("end", end);
     }
 
-    /** Reads what {@link #write} has written. */
     public static BackupSelection read(JsonObject json) {
         return new BackupSelection(
                 new WriterName(json.string("writer")),

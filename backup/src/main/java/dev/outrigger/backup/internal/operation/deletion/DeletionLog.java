@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.log.Log;
 import java.util.Optional;
 
-/** Tells the log of the node about each deletion at a location, and about none of a dry run. Safe for use by many threads. */
+/** Logs each deletion at a location, except in a dry run. Safe for use by many threads. */
 final class DeletionLog {
 
     private static final Log LOG = Log.of("outrigger.backup");

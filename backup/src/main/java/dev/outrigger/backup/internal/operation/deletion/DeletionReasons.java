@@ -12,7 +12,7 @@ final class DeletionReasons {
 
     private DeletionReasons() {}
 
-    /** Names the values too, since the rule may have others by the time that somebody misses the backup. */
+    /** Names a rule with its settings, since these may have changed by the time that somebody misses the backup. */
     static String of(RetentionRule rule) {
         return "retention rule " + rule.name() + " (keeps "
                 + KeptText.of(

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks that other backups of the same writer have copies of all tables of a backup that are as good, before it is deleted.
+ * Before a backup is deleted, checks that other backups of the same writer have equally good copies of all its tables.
  *
  * <p>Created after the markers of all its deletions are written. So of two nodes that delete two backups at once, at least one sees the
  * marker of the other, and counts on no copy in that backup. Used by one thread.
@@ -45,7 +45,7 @@ final class LastCopyCheck {
     }
 
     /**
-     * Reads the backups of the writer first. Does nothing if the backup does not exist.
+     * Reads the writer's backups, and refuses to delete the last good copy of a table. Does nothing if the backup does not exist.
      *
      * @throws RejectedRequestException with {@code CONFLICT} if there are no such copies, or if that is unknown
      * @throws IOException if the store fails
@@ -125,7 +125,7 @@ final class LastCopyCheck {
         }
     }
 
-    /** The reason names only one table, and a new backup of that one would not be enough. */
+    /** Names all tables of which the backup has the last copy. The reason names only one, and a new backup of that one would not be enough. */
     private static String allLastCopies(WriterBackup backup, List<WriterBackup> staying) {
         Set<TableName> kept = staying.stream()
                 .flatMap(other -> other.tables().stream().filter(other::isGood))
@@ -144,7 +144,7 @@ final class LastCopyCheck {
         return !isBeingDeleted(id) && repository.manifests().state(id) == StoredManifests.State.EXISTS;
     }
 
-    /** Looks at the names once for each backup: who begins to delete it later sees the markers of these deletions. */
+    /** Lists the markers of each backup only once. A node that begins to delete it later sees our markers, and does not rely on our backups. */
     private boolean isBeingDeleted(BackupId id) throws IOException {
         if (!deleted.contains(id) && known.add(id) && repository.markers().hasDeletion(id)) {
             deleted.add(id);

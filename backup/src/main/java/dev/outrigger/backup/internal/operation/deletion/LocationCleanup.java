@@ -41,10 +41,10 @@ import java.util.function.Function;
  *   lock of a dead writer ──► name of the manifest taken by a tombstone, if it is free ──► files removed that no manifest names ──► lock removed
  * </pre>
  *
- * <p>A writer is dead if its job of this node has ended, or if an operator says so. Time does not matter. Writer and collection both need the
- * name of the manifest, and the first one gets it. A writer that continues after it was declared dead cannot commit, and removes its files.
+ * <p>A writer is dead if its job of this node has ended, or if an operator says so. Time does not matter. Writer and cleanup both need the name of
+ * the manifest, and the first one gets it. A writer that continues after it was declared dead cannot commit, and removes its files.
  *
- * <p>Can be repeated after a crash. Used by one thread, once. Two nodes may collect at the same time.
+ * <p>Can be repeated after a crash. Used by one thread, once. Two nodes may clean up at the same time.
  */
 public final class LocationCleanup {
 
@@ -99,11 +99,11 @@ public final class LocationCleanup {
     }
 
     /**
-     * Runs the collection.
+     * Runs the cleanup.
      *
      * @param givenUp an unfinished backup that an operator aborts, because its writer is dead
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped; the next collection continues
-     * @throws IOException if the store fails; the next collection continues
+     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped; the next cleanup continues
+     * @throws IOException if the store fails; the next cleanup continues
      */
     public CleanupResult run(Optional<BackupId> givenUp) throws IOException {
         return run(givenUp, List.of());
@@ -112,23 +112,19 @@ public final class LocationCleanup {
     /**
      * Runs the cleanup after a retention rule has deleted backups.
      *
-     * @param expired count as deleted: in a dry run their tombstones were not stored
+     * @param expired the backups that count as deleted, although a dry run has not stored their tombstones
      */
     public CleanupResult run(Optional<BackupId> givenUp, Collection<BackupId> expired) throws IOException {
         return run(givenUp, expired, SweepReadPolicy.ALWAYS);
     }
 
-    /**
-     * Runs the cleanup.
-     *
-     * @param reading tells where single pieces are removed now
-     */
+    /** @param reading decides in which series the sweep reads piece lists to remove single pieces */
     public CleanupResult run(Optional<BackupId> givenUp, Collection<BackupId> expired, SweepReadPolicy reading)
             throws IOException {
         return new Run(givenUp, Set.copyOf(expired), reading).result();
     }
 
-    /** Returns number and size of the backups that exist, after a collection or a dry run. */
+    /** Returns number and size of the backups that exist, after a cleanup or a dry run. */
     public BackupTotals totals() {
         return totals;
     }
@@ -164,7 +160,7 @@ public final class LocationCleanup {
             return report.finish(orphans);
         }
 
-        /** Ignores objects that are neither a lock nor a manifest. The name of a lock is less than that of the manifest, so it comes first. */
+        /** Cleans up one lock or manifest, and ignores other objects. A backup's lock sorts before its manifest, so it is visited first. */
         private void collect(RepositoryFileName file, StoredObject object) throws IOException {
             control.throwIfStopped();
             if (file instanceof LockName lock) {

@@ -51,11 +51,11 @@ public final class MarkerCleanup {
     }
 
     /**
-     * Runs the collection, and warns of restores that have used a backup for more than a day.
+     * Runs the cleanup, and warns of restores that have used a backup for more than a day.
      *
      * @return for how long the oldest restore has used its backup; zero if there is none
      * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
-     * @throws IOException if the store fails; the next collection continues
+     * @throws IOException if the store fails; the next cleanup continues
      */
     public Duration run() throws IOException {
         Map<BackupId, Set<MarkerName>> found = new TreeMap<>();
@@ -103,7 +103,7 @@ public final class MarkerCleanup {
                     }
                 }
                 case DECISION -> {
-                    // Without its deletion, it was written after that was given up.
+                    // A decision without a deletion marker was written after that deletion was abandoned.
                     if (!names.contains(new MarkerName(id, Kind.DELETION, name.key()))) {
                         markers.remove(name);
                     }

@@ -1,4 +1,4 @@
-/** Deletes backups, and collects the files that belong to none. */
+/** Deletes backups, and removes the files that belong to none. */
 @NullMarked
 package dev.outrigger.backup.internal.operation.deletion;
 

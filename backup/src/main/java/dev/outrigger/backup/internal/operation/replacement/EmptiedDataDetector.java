@@ -39,7 +39,7 @@ public final class EmptiedDataDetector {
                                 directory.found(reserved).filter(Set::isEmpty).isPresent());
     }
 
-    /** Takes the data for new if the tables {@link #wereEmptied}. Called once, before the node takes requests. */
+    /** Treats the data as new if the tables {@link #wereEmptied}. Called once, before the node takes requests. */
     public void noteStart(Instant now) {
         if (wereEmptied()) {
             LOG.warn(

@@ -42,8 +42,8 @@ import java.util.stream.Stream;
  *   read the backups ──► foreign ones: notice and hold ──► judge restores ──► adopt ──► none is foreign: the notice ends
  * </pre>
  *
- * <p>Each step can be repeated, so the next review continues after a crash or an outage. Safe for use by many threads, of which one at a
- * time reviews. Otherwise one could place a hold again after another has recorded the restore in it.
+ * <p>Each step can be repeated, so the next scan continues after a crash or an outage. Safe for use by many threads, of which one at a time scans.
+ * Otherwise one could place a hold again after another has recorded the restore in it.
  */
 final class ForeignBackupScan {
 
@@ -78,13 +78,13 @@ final class ForeignBackupScan {
         this.indexed = new IndexedBackups(context.writer());
     }
 
-    /** Returns the backups that the notice names, as of the last review. Does not block. */
+    /** Returns the backups that the notice names, as of the last scan. Does not block. */
     List<SuggestedBackup> toRestore() {
         return toRestore;
     }
 
     /**
-     * Reviews the location, and returns the writer's backups there, the newest first.
+     * Scans the location, and returns the writer's backups there, the newest first.
      *
      * @param afresh whether to read all manifests again
      * @throws IOException if the store fails; foreign backups may have no hold then
@@ -100,7 +100,7 @@ final class ForeignBackupScan {
             throw Interrupts.toIoException(e);
         }
         try {
-            // What the notice names may have been deleted.
+            // Read the backups that the notice names again, since they may have been deleted.
             indexed.forget(id -> afresh
                     || toRestore.stream().anyMatch(named -> named.backup().id().equals(id)));
             return review(repository);
@@ -115,7 +115,7 @@ final class ForeignBackupScan {
                 .state()
                 .filter(state -> !state.held().contains(location))
                 .isPresent();
-        // After the backups were read, since a member shares its stamp before it writes the backup.
+        // Ask the members only after reading the backups, since a member shares its stamp before it writes the backup.
         if (((isNew && !backups.isEmpty()) || backups.stream().anyMatch(data::isForeign))
                 && !cluster.exchange()
                 && backups.stream().noneMatch(data::isOlder)) {
@@ -142,7 +142,7 @@ final class ForeignBackupScan {
         return backups;
     }
 
-    /** Adds the backup of the notice cause if the index lacks it, as in a copy of a location. */
+    /** Reads the writer's backups. Adds the one that raised the notice if the index lacks it, as it may in a copy of a location. */
     private List<BackupEntry> read(BackupRepository repository) throws IOException {
         Optional<BackupId> sighted = data.record().noticeCause(location).map(NoticeCause::backup);
         sighted.ifPresent(id -> indexed.forget(id::equals));
@@ -176,7 +176,7 @@ final class ForeignBackupScan {
         }
     }
 
-    /** Where the node only reads, another system may write under the same name. That matters only to a node with new data. */
+    /** Returns the foreign backups. At a read-only location another system may use the same name, so only those older than new data count. */
     private List<BackupEntry> foreign(List<BackupEntry> backups) {
         return backups.stream()
                 .filter(data::isForeign)
@@ -223,14 +223,14 @@ final class ForeignBackupScan {
                         unreadable.stream().mapToLong(WriterIndexEntry::sequence))
                 .max()
                 .orElseThrow();
-        // One hold is enough for all later backups. Beside a living copy, there would be a new one each night.
+        // One hold protects all later backups. Otherwise a running copy of the node would cause a new hold each night.
         if (!onlyRead && last > 0 && !(hold.isPresent() && openHolds(repository).contains(hold.get()))) {
             Holds.add(repository, context.writer(), last);
             data.change(next -> next.noticeCauses.put(location, noticeCause.withHold(last)));
         }
     }
 
-    /** An unreadable backup may be the node's own or that of a copy, unless it was there before the node's new data. */
+    /** Returns the unreadable backups if they predate the node's new data. Otherwise they may be its own, or those of a copy of the node. */
     private List<WriterIndexEntry> olderUnreadable(BackupRepository repository) throws IOException {
         Optional<ReplacementState> state = data.newData().state().filter(found -> !found.backedUp() || onlyRead);
         List<WriterIndexEntry> unreadable = indexed.unreadable();
@@ -246,7 +246,10 @@ final class ForeignBackupScan {
         return isOlder ? unreadable : List.of();
     }
 
-    /** A backup that was begun in sight of one that the data has made without a notice is not older, whatever its clock said. */
+    /**
+     * Tells whether a foreign backup predates the new data. It does not, whatever its clock said, if its stamp shows that it began after a backup
+     * that this data made without a notice.
+     */
     private boolean hasOlder(List<BackupEntry> foreign, List<BackupEntry> all) {
         long firstOwn = all.stream()
                 .filter(backup -> !data.isForeign(backup) && !hasDoubt(backup))
@@ -289,7 +292,7 @@ final class ForeignBackupScan {
                                 .contains(repository.manifests().state(noticeCause.backup())))) {
             return;
         }
-        // If an older member has returned to a cluster that took itself for new, later backups may be empty.
+        // Keep the hold if an older member has rejoined a cluster that seemed new, since later backups may be empty.
         if (!(exists && noticeCause.isOlder() && backups.stream().anyMatch(ForeignBackupScan::hasDoubt))
                 && noticeCause.hold().isPresent()
                 && openHolds(repository).contains(noticeCause.hold().get())) {
@@ -306,7 +309,7 @@ final class ForeignBackupScan {
         data.change(next -> next.noticeCauses.remove(location));
     }
 
-    /** @param restored the backups at this location whose restore is the reason, if this review has judged it */
+    /** @param restored the backups at this location whose restore causes the adoption, if this scan has evaluated that restore */
     private void adopt(
             BackupRepository repository,
             List<BackupEntry> backups,
@@ -351,7 +354,10 @@ final class ForeignBackupScan {
         cluster.exchange();
     }
 
-    /** A dismissal vouches for this node's data. Later backups of a copy that doubted its own data stay interim ones. */
+    /**
+     * Releases the holds after a dismissal, which confirms only this node's data. Later backups that a copy of the node made under its own
+     * replacement notice stay marked as interim backups, which may be empty.
+     */
     private void release(BackupRepository repository, List<BackupEntry> backups) throws IOException {
         Holds holds = Holds.read(repository, context.writer());
         holds.release();
@@ -367,7 +373,7 @@ final class ForeignBackupScan {
         }
     }
 
-    /** Lets the holds from a sequence number on expire with the next backup of their tables. */
+    /** Makes the holds whose sequence number is at least {@code from} expire with the next backup of their tables. */
     private void closeHolds(BackupRepository repository, long from, Set<TableName> tables) throws IOException {
         Holds holds = Holds.read(repository, context.writer());
         try {

@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The backups in the index of one writer at one location. Reads each manifest only once, so that the look before each backup costs one
- * listing. It may therefore still have a backup that was deleted, and no deletion decides from it. Used by one thread at a time.
+ * The backups in the index of one writer at one location. Reads each manifest only once, so that the scan before each backup costs one listing. It
+ * may therefore still have a backup that was deleted, so no deletion may rely on it. Used by one thread at a time.
  */
 final class IndexedBackups {
 
@@ -33,10 +33,10 @@ final class IndexedBackups {
 
     private final WriterName writer;
 
-    /** Empty for a tombstone. */
+    /** The backup of each index entry that was read; empty for a tombstone. */
     private final Map<WriterIndexEntry, Optional<BackupEntry>> known = new ConcurrentHashMap<>();
 
-    /** One instance of each list: a thousand backups of a thousand tables would need a million names. */
+    /** Interns the lists of tables. Otherwise a thousand backups of a thousand tables would need a million names. */
     private final Map<List<TableName>, List<TableName>> tableLists = new ConcurrentHashMap<>();
 
     private final Set<WriterIndexEntry> unreadable = ConcurrentHashMap.newKeySet();

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
 
-    /** Beyond this number, processes are forgotten of which no backup has been seen for {@link #MIN_MEMORY}. That can only raise a notice. */
+    /** Above this number, processes with no backup seen for {@link #MIN_MEMORY} are forgotten. At worst, that raises a needless notice. */
     static final int MAX_PROCESSES = 1_000;
 
     static final Duration MIN_MEMORY = Duration.ofDays(30);
@@ -37,7 +37,7 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
     }
 
     /**
-     * The highest numbers of one process; 0 for none.
+     * The highest stamp numbers of one process; 0 for none.
      *
      * @param settled of the backups that a restore has adopted, or that were made before the last notice ended
      * @param seenOn the last day on which one of its backups was known to exist

@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What a node remembers about its data and the backups of its writer. {@link LineageTracker} changes a copy, which stays as it is once published. */
+/** What a node remembers about its data and the backups of its writer. {@link LineageTracker} changes a copy, which is frozen once published. */
 final class LineageState {
 
     private static final int FORMAT_VERSION = 1;
 
     Lineage lineage;
 
-    /** The time of the newest backup that the node found when it first looked with new data. It is older, whatever the clocks say. */
+    /** The time of the newest backup that the first scan with new data found. That backup predates the data, whatever the clocks say. */
     Instant lastOlder = Instant.EPOCH;
 
     /** Whether the data is new because the data directory was empty, while the state directory had survived. */
@@ -38,7 +38,7 @@ final class LineageState {
     final Map<Location, NoticeCause> noticeCauses = new LinkedHashMap<>();
     final Map<Location, PendingAdoption> adoptions = new LinkedHashMap<>();
 
-    /** The oldest first. No table is in two of them. */
+    /** The recorded restores, the oldest first. No table is in two of them. */
     final List<RecordedRestore> recoveries = new ArrayList<>();
 
     LineageState(Lineage lineage) {
@@ -88,7 +88,7 @@ final class LineageState {
                 .allMatch(seen -> back.containsAll(seen.needed().tables()));
     }
 
-    /** Returns the notice causes that raise the notice: those that no restore or dismissal is about to settle. */
+    /** Returns the causes of the replacement notice, except those that a restore or a dismissal is about to resolve. */
     List<NoticeCause> notices() {
         return noticeCauses.values().stream()
                 .filter(seen -> adoption(seen.location())

@@ -22,14 +22,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Knows whether the data of the node is new, and which backups belong to it. Retention, the notice, the wait and the stamps of new backups
- * all take their answers from here. Stores them in the state directory. Safe for use by many threads; no question blocks.
+ * Knows whether the data of the node is new, and which backups belong to it. Retention, the notice, {@link RestoreWait} and the stamps of new backups
+ * all take their answers from here. Stores them in the state directory. Safe for use by many threads; no query blocks.
  */
 public final class LineageTracker implements BackupOwnership {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** Hidden, so that no release takes it for data of the host if the state directory lies among the tables. */
+    /** The file is hidden, so that no release mistakes it for data of the host if the state directory lies among the tables. */
     private static final String NAME = ".lineage.json";
 
     private final Path file;
@@ -59,7 +59,7 @@ public final class LineageTracker implements BackupOwnership {
             data.stored = Files.readAllBytes(file);
             data.record = LineageState.decode(data.stored);
         } catch (NoSuchFileException e) {
-            // After an upgrade, the node owns the backups that the earlier release took for its own.
+            // After an upgrade, the node owns the backups that the earlier release treated as its own.
             data.record = new LineageState(Lineage.from(newData.state()
                     .filter(state -> !state.backedUp() || !state.clear().containsAll(locations))
                     .map(ReplacementState::since)
@@ -129,7 +129,7 @@ public final class LineageTracker implements BackupOwnership {
 
     /** Returns the state of new data, unless the backup tool has brought the old data back. */
     Optional<ReplacementState> awaitingRestore() {
-        // In this order, since the state ends before the restore is forgotten.
+        // Read the record first, since the state of new data ends before the record forgets the restore.
         return record.isPresumedRestored() ? Optional.empty() : newData.state();
     }
 

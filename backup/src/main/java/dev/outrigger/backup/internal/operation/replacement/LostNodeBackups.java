@@ -49,7 +49,7 @@ final class LostNodeBackups {
         return losses.doubt(backup.sequence(), backup.stamp(), oldest);
     }
 
-    /** Returns the tables that the lost node last had, as far as some of its backups show. */
+    /** Returns the tables that the lost node last had, according to the backups that {@code counts} accepts. */
     NeededTables needed(Predicate<BackupEntry> counts) {
         List<BackupEntry> real = newestFirst.stream()
                 .filter(counts)
@@ -68,7 +68,7 @@ final class LostNodeBackups {
         return tables;
     }
 
-    /** Returns the backups that the notice names: those that bring all tables back, and those of a later replacement, which may be real too. */
+    /** Returns the backups that the notice names: those that bring all tables back, and those of a later replacement, which may have data too. */
     List<SuggestedBackup> toRestore(Set<BackupId> damaged) {
         List<BackupEntry> later = newestFirst.stream()
                 .takeWhile(backup -> doubt(backup) != Doubt.NONE)
@@ -81,7 +81,7 @@ final class LostNodeBackups {
                 .toList();
     }
 
-    /** Returns the newest backup, and the newest that has all tables. If none has, returns as many as have them together. */
+    /** Returns the newest good backup, and the newest with all tables. If none has all tables, returns several that cover them together. */
     private List<BackupEntry> toRestore(List<BackupEntry> backups, Set<BackupId> damaged) {
         LastKnownTables needed = lastTables(backups);
         List<BackupEntry> good = backups.stream()

@@ -13,7 +13,7 @@ record NeededTables(Set<TableName> tables, Instant time) {
 
     static final NeededTables NONE = new NeededTables(Set.of(), Instant.EPOCH);
 
-    /** @param wholeAt the time of a restored backup of all tables. What only earlier backups have was gone by then */
+    /** @param wholeAt the time of a restored backup of all tables. Tables that only earlier backups have were dropped by then */
     boolean areBack(Set<TableName> restored, Instant wholeAt) {
         return restored.containsAll(tables) || !time.isAfter(wholeAt);
     }

@@ -15,7 +15,7 @@ public interface NewClusterQuery {
     /**
      * What the other members say.
      *
-     * @param established whether a member was upgraded, or knows that the note has ended
+     * @param established whether a member was upgraded, or knows that the replacement notice has ended
      * @param states of the members that have started with a new state directory
      * @param unknown whether there may be other members, but none has answered
      */

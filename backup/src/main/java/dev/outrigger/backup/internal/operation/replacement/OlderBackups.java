@@ -45,7 +45,7 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
                     backup.hasAllTables() ? Integer.MAX_VALUE : backup.tables().size())
             .thenComparing(BETTER);
 
-    /** The backups of which only the best is named. */
+    /** A group of backups with the same writer and hold, of which the notice names the best. It is not a series of incremental backups. */
     private record Series(Optional<WriterName> writer, Optional<Long> hold) {}
 
     /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
@@ -96,7 +96,7 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
         return new OlderBackups(named(best, widest), own, unreadable, complete);
     }
 
-    /** Backups of the first release have no writer, but their shards name a node. */
+    /** Tells whether a node has written a shard of a backup. Backups of the first release have no writer, but their shards name a node. */
     private static boolean namesNode(BackupRepository repository, BackupId backup, String node) throws IOException {
         try {
             return repository.manifests().backup(backup).stream()
@@ -107,7 +107,7 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
         }
     }
 
-    /** Returns the best backups, and the widest of each series if that has more tables. */
+    /** Returns the best backup of each group, and also the one with the most tables if it has tables that the best one lacks. */
     private static List<BackupEntry> named(Map<Series, BackupEntry> best, Map<Series, BackupEntry> widest) {
         widest.entrySet()
                 .removeIf(wide -> !best.containsKey(wide.getKey())
@@ -116,7 +116,7 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
         return Stream.concat(best.values().stream(), widest.values().stream()).toList();
     }
 
-    /** Tells whether there certainly are none. */
+    /** Tells whether it is certain that the location has no older backups. */
     boolean isNone() {
         return complete && ofOthers.isEmpty() && unreadable == 0 && own.isEmpty();
     }

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * A dismissal or a complete restore of which a location has yet to learn.
+ * A dismissal or a complete restore that has not been applied to a location yet.
  *
  * @param until later backups are not adopted, since nobody has decided about them
  * @param restored the tables that are back; none for a dismissal

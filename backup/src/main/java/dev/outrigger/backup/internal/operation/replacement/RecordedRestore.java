@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Tables that the node or the backup tool has restored from one backup, and that may end the replacement notice.
  *
  * @param location of the backup; empty after a restore by the tool, which may have another name for it, until the node has found the backup
- * @param backupTime tells the tool's backup from one with the same id at another location
+ * @param backupTime distinguishes the tool's backup from one with the same id at another location
  * @param tables without those that a later restore has replaced
  * @param time of the restore
  */
@@ -35,7 +35,7 @@ record RecordedRestore(
         PRESUMED,
         /** The tables have the data of the lost node. */
         REAL,
-        /** That is unknown, or they have other data. */
+        /** The tables have other data than the lost node, or their origin is unknown. */
         OTHER
     }
 

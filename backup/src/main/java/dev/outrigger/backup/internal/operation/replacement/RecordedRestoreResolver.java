@@ -38,7 +38,7 @@ final class RecordedRestoreResolver {
     /** Where this process has looked in vain for a backup that the tool has restored. */
     private final Map<BackupId, Set<Location>> absent = new ConcurrentHashMap<>();
 
-    /** The locations whose notice cause is known. */
+    /** The locations that were scanned, so that it is known whether they raise the notice. */
     private final Set<Location> reviewed = ConcurrentHashMap.newKeySet();
 
     RecordedRestoreResolver(
@@ -50,7 +50,7 @@ final class RecordedRestoreResolver {
     }
 
     /**
-     * Judges the restores from a location, and returns the backups whose restore has been complete and adopts others.
+     * Evaluates the restores from a location. Returns the restored backups if the restore is complete and leads to an adoption.
      *
      * @param known backups at that location whose manifests the caller has read
      */
@@ -86,7 +86,7 @@ final class RecordedRestoreResolver {
         return adopts ? verdict.real() : List.of();
     }
 
-    /** Makes an adoption due at all locations, unless another one shows that a table is still missing, or may yet show it. */
+    /** Records a pending adoption for each location, unless another location shows that a table is still missing, or may yet show it. */
     private boolean adopt(Location source, List<BackupEntry> real, Predicate<RecordedRestore> isReal) {
         LineageState record = data.record();
         Set<TableName> back = record.restoredTables(isReal);
@@ -158,7 +158,7 @@ final class RecordedRestoreResolver {
                 : IndexedBackups.asBackup(repository, repository.manifests().readOrMalformed(id));
     }
 
-    /** The tool writes nothing to a location, so the node makes up for that. */
+    /** Removes the "dropped" marks of the restored tables. The node does this because the tool writes nothing to a location. */
     private void withdrawDrops(BackupRepository repository, RecordedRestore recovery) throws IOException {
         if (!onlyRead.test(repository.location())) {
             DroppedTables.remove(repository, writer, recovery.tables());

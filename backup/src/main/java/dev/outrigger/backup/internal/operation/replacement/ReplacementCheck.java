@@ -6,8 +6,8 @@ import dev.outrigger.health.internal.NotifyingCheck;
 import java.util.List;
 
 /**
- * The check {@code backup-replacement}: fails while the note names backups of the node's own writer. Those of other writers do not count,
- * since nodes may share a location. Safe for use by many threads, and never blocks.
+ * The check {@code backup-replacement}: fails while the replacement notice names backups of the node's own writer. Those of other writers do not
+ * count, since nodes may share a location. Safe for use by many threads, and never blocks.
  */
 public final class ReplacementCheck implements NotifyingCheck {
 
@@ -32,7 +32,7 @@ public final class ReplacementCheck implements NotifyingCheck {
         onChange = listener;
     }
 
-    /** Called when the note may have changed. */
+    /** Called when the replacement notice may have changed. */
     public synchronized void update() {
         boolean fails = search.note().flatMap(ReplacementNotice::own).isPresent();
         if (fails != failed) {
@@ -43,8 +43,7 @@ public final class ReplacementCheck implements NotifyingCheck {
 
     @Override
     public HealthResult check() {
-        // No failure, since each first start begins so. The check of the locations reports a store that does not
-        // answer.
+        // An unfinished search is normal at a first start, so it passes. The location check reports a silent store.
         List<String> unsearched = search.unsearched();
         HealthResult passing = unsearched.isEmpty()
                 ? HealthResult.healthy()

@@ -26,11 +26,11 @@ import java.util.stream.Stream;
  *
  * @param since when the node started with new data; otherwise the time of the newest foreign backup
  * @param backups the last good older backup of some writers, the largest first, since those of an earlier replacement are empty
- * @param doubts about the backups of the own writer
+ * @param doubts for each backup of this node's writer, whether it was made under a replacement notice
  * @param moreWriters how many writers are left out
  * @param unreadable the number of backups whose manifest this node cannot read
  * @param own the writer of this node, if it has foreign backups
- * @param doubt what those backups mean
+ * @param doubt whether the foreign backups suggest lost data, or other data under the same name
  * @param wasEmptied whether the data is new although the state directory has survived
  * @param dismissRequest the method and path of the request that dismisses the notice
  */
@@ -73,7 +73,7 @@ public record ReplacementNotice(
                 .toList();
         Comparator<BackupEntry> largestFirst =
                 likely.thenComparingLong(backup -> -backup.sizeBytes().orElse(0L));
-        // The newest, but they must not hide the largest.
+        // Show the newest backups, but always include the largest.
         List<BackupEntry> shown = Stream.concat(
                         all.stream().min(largestFirst).stream(),
                         all.stream().sorted(likely.thenComparing(BackupEntry::time, Comparator.reverseOrder())))
@@ -105,8 +105,8 @@ public record ReplacementNotice(
     }
 
     /**
-     * Returns what the status says first. It cannot be sure: most hosts create their lost tables again, and the library cannot tell those from
-     * tables that have outlasted the state directory.
+     * Returns the first line of the status. It only says "may": most hosts create their lost tables again, and the library cannot distinguish those
+     * from tables that have survived the loss of the state directory.
      */
     public Optional<String> headline() {
         return own.map(any -> doubt == Doubt.OTHER_DATA
@@ -185,7 +185,7 @@ public record ReplacementNotice(
                 : "If this node replaces " + writer;
     }
 
-    /** Backups with different doubts have different data, so none of them is restored on top of the other. */
+    /** Describes backups as alternatives if their {@link Doubt} differs: they have different data, so none is restored on top of another. */
     private String describe(List<BackupEntry> ofWriter) {
         Map<Doubt, List<BackupEntry>> byDoubt = ofWriter.stream()
                 .collect(Collectors.groupingBy(this::doubtAbout, LinkedHashMap::new, Collectors.toList()));
@@ -197,7 +197,7 @@ public record ReplacementNotice(
                 backup, backup.stamp().map(LineageStamp::doubt).orElse(Doubt.NONE));
     }
 
-    /** A newer backup of only some tables must be restored after the wider backup, not instead of it. */
+    /** Describes the order of restores. A newer backup of only some tables is restored after the one with more tables, not instead of it. */
     private String describeSameData(List<BackupEntry> ofData) {
         List<BackupEntry> widestFirst = ofData.stream()
                 .sorted(Comparator.comparingInt(backup -> -backup.tables().size()))
@@ -228,7 +228,6 @@ public record ReplacementNotice(
                 + ")";
     }
 
-    /** Writes the fields of the notice. */
     public void write(JsonWriter json) {
         json.field("message", message())
                 .field("since", since)

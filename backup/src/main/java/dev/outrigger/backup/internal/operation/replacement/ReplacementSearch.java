@@ -20,23 +20,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
- * Looks for the backups that a replacement may need, and keeps its note up to date. A location is searched on a thread of its own, which ends
+ * Looks for the backups that a replacement node may need, and keeps its notice up to date. A location is searched on a thread of its own, which ends
  * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #noteBeforeBackup} and {@link #close} block.
  */
 public final class ReplacementSearch {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** How often the other members are asked while there is a note, and the first delay after a failure. */
+    /** How often the other members are asked while there is a notice, and the first delay after a failure. */
     private static final Duration POLL = Duration.ofSeconds(2);
 
-    /** How often a location is listed again while there is a note, since its backups can be deleted or found damaged. */
+    /** How often a location is listed again while there is a notice, since its backups can be deleted or found damaged. */
     private static final Duration REFRESH = Duration.ofMinutes(1);
 
-    /** How often the index of the writer is listed without a note. Each backup and each rule looks too. */
+    /** How often the writer's index is listed while there is no notice. Each backup and each run of a retention rule lists it too. */
     static final Duration QUIET = Duration.ofMinutes(10);
 
-    /** A large location is listed less often: the pause is so many times as long as the listing. */
+    /** A large location is listed less often: the pause is this many times as long as the listing. */
     private static final int PAUSE_FACTOR = 100;
 
     /** How long a backup waits for the first search at other locations than its own. */
@@ -69,7 +69,7 @@ public final class ReplacementSearch {
         this.searches = replacement.locations().stream().map(Search::new).toList();
     }
 
-    /** Returns the note as far as the locations were searched. */
+    /** Returns the replacement notice, based on the locations that have been searched so far. */
     public Optional<ReplacementNotice> note() {
         List<OlderBackups> listed = searches.stream()
                 .filter(search -> search.state().isPresent())
@@ -78,7 +78,7 @@ public final class ReplacementSearch {
         return ReplacementNotice.of(data, replacement.toRestore(), listed, context);
     }
 
-    /** Logs the note if it is new, or has another cause. */
+    /** Logs the replacement notice if it is new, or has another cause. */
     public void logNotice() {
         Optional<ReplacementNotice> note = note();
         Optional<Doubt> cause = note.map(ReplacementNotice::doubt);
@@ -90,7 +90,7 @@ public final class ReplacementSearch {
         }
     }
 
-    /** Says for each location that may have backups of the own writer why that is not known yet. */
+    /** Explains, for each location that may have backups of this node's writer, why its search has no result yet. */
     List<String> unsearched() {
         Optional<ReplacementState> state = data.awaitingRestore();
         return searches.stream()
@@ -101,7 +101,7 @@ public final class ReplacementSearch {
     }
 
     /**
-     * Returns the note to a backup, which may begin before the first search has ended.
+     * Returns the replacement notice for a backup that is about to begin. Searches its location first if that has not been done yet.
      *
      * @throws IOException if the location of the backup cannot be searched now
      */
@@ -160,10 +160,10 @@ public final class ReplacementSearch {
 
         private final Location location;
 
-        /** Each run answers with the earliest time of the next one. */
+        /** Each run returns the earliest time of the next run. */
         private final BackgroundCall<Long> call = new BackgroundCall<>("outrigger-backup-search", now());
 
-        /** Why the location may have older backups of the own writer, as the rest of a sentence about it. */
+        /** Why the search has no result yet, in words that follow "The location X". */
         private volatile Optional<String> doubt = Optional.of("is being searched");
 
         private volatile Optional<OlderBackups> found = Optional.empty();
@@ -176,7 +176,7 @@ public final class ReplacementSearch {
             this.location = location;
         }
 
-        /** Returns empty unless the whole location is to be listed. Until the first backup, it may be mounted before each start. */
+        /** Returns empty unless the whole location must be listed. Until the first backup, each start lists it, since it may be newly mounted. */
         private Optional<ReplacementState> state() {
             return data.awaitingRestore()
                     .filter(state -> !state.clear().contains(location) || (found.isEmpty() && !state.backedUp()));

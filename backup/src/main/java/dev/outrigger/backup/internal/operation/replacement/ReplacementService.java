@@ -28,8 +28,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What jobs and routes tell about the data of the node: that it is backed up, was restored, or needs no restore. Has the locations
- * {@linkplain ForeignBackupScan reviewed} at these moments. Safe for use by many threads.
+ * Jobs and routes report here that the node's data is being backed up, was restored, or needs no restore. The service then
+ * {@linkplain ForeignBackupScan scans} the locations. Safe for use by many threads.
  */
 public final class ReplacementService {
 
@@ -95,7 +95,7 @@ public final class ReplacementService {
                 .toList();
     }
 
-    /** Sets who is told when the note or the progress of a search may have changed. Any thread may call it. */
+    /** Sets the listener that is called when the notice or the progress of a search may have changed. Any thread may call it. */
     public void watch(Runnable newListener) {
         listener = newListener;
     }
@@ -105,7 +105,7 @@ public final class ReplacementService {
     }
 
     /**
-     * Returns the stamp for an attempt at a backup. It is stored first, so that no crash disowns the backup.
+     * Returns the stamp for an attempt at a backup. It is stored first, so that the backup does not count as foreign after a crash.
      *
      * @throws IOException if foreign backups have no hold yet, or the stamp cannot be stored; no backup must begin then
      */
@@ -155,7 +155,7 @@ public final class ReplacementService {
         cluster.share();
     }
 
-    /** Called when this member writes shards for another one, whose stamp must outlast a plan store in memory. Does not block. */
+    /** Called when this member writes shards for another. Copies that member's stamp soon, as the plan store may be in memory. Does not block. */
     public void backupOfOtherMember() {
         cluster.shareSoon();
     }
@@ -172,7 +172,7 @@ public final class ReplacementService {
         }
     }
 
-    /** Returns the backups of the writer at a location. No rule applies below a root, so no notice is needed there. */
+    /** Scans a location, and returns the writer's backups. Skips locations below a root where no rule applies, since they need no notice. */
     List<BackupEntry> review(BackupRepository repository, boolean afresh) throws IOException {
         ForeignBackupScan review = reviews.get(repository.location());
         try {
@@ -198,7 +198,7 @@ public final class ReplacementService {
         }
     }
 
-    /** Called when a restore has brought back tables. If the location fails, a later review judges the restore. */
+    /** Called when a restore has brought back tables. If the location fails, a later scan evaluates the restore. */
     public void restored(String location, BackupId backup, List<TableName> tables) {
         Location source = Location.parse(location);
         Set<TableName> back = restoredByAllMembers(new ReplacementState.Restored(source, backup, Set.copyOf(tables)));
@@ -217,7 +217,7 @@ public final class ReplacementService {
         }
     }
 
-    /** Other members may have coordinated the restore of other tables of the backup. */
+    /** Returns the tables of a backup that any member has restored. Other members may have coordinated the restore of some of them. */
     private Set<TableName> restoredByAllMembers(ReplacementState.Restored restored) {
         try {
             data.newData().update(state -> state.withRestored(restored));
@@ -242,9 +242,9 @@ public final class ReplacementService {
     }
 
     /**
-     * Adopts the backups that the node's writer has now, releases all its holds, and ends the note.
+     * Adopts the backups that the node's writer has now, releases all its holds, and ends the notice.
      *
-     * @throws IOException if a location fails; the note ends all the same, and that location follows when it answers
+     * @throws IOException if a location fails; the notice ends all the same, and that location is updated when it answers
      */
     public void dismiss() throws IOException {
         Instant now = now();

@@ -93,7 +93,6 @@ public record ReplacementState(
         return Stream.concat(some.stream(), others.stream()).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Writes the fields of the state. */
     public void write(JsonWriter json) {
         json.field("format_version", FORMAT_VERSION)
                 .field("since", since)
@@ -109,11 +108,7 @@ public record ReplacementState(
                                 .strings("tables", sorted(last.tables())));
     }
 
-    /**
-     * Reads the fields of a state.
-     *
-     * @throws IOException if they are malformed, or of a later version
-     */
+    /** @throws IOException if the fields are malformed, or of a later version */
     public static ReplacementState read(JsonObject json) throws IOException {
         try {
             if (json.longValue("format_version") != FORMAT_VERSION) {

@@ -62,7 +62,7 @@ public final class ReplacementStateFile {
         }
     }
 
-    /** Reads the state of a directory that was in use before. A file that cannot be read costs the wait, but no backup. */
+    /** Reads the state of a directory that was in use before. If it is unreadable, the node does not wait for a restore, but no backup is lost. */
     public static ReplacementStateFile open(Path directory) {
         Path file = directory.resolve(NAME);
         try {

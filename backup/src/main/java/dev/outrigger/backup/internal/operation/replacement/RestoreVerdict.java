@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * What the restores from one location have achieved. The same rule judges those of the node and those of the backup tool.
  *
  * @param isComplete whether every table that the lost node last had is back from its own backups, as far as this location shows
- * @param isReplaced whether all tables of some other data are back, which is not suspected to be empty. That ends a wait, and adopts nothing
+ * @param isReplaced whether all tables were restored from other data that is not suspected to be empty. That ends a wait, but adopts nothing
  * @param real the restored backups that have the data of the lost node
  */
 record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> real) {
@@ -80,7 +80,7 @@ record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> 
                     .filter(backup -> lost.doubt(backup) != Doubt.NEW_DATA)
                     .toList();
             Set<TableName> present = tablesFrom(restored, notEmpty::contains);
-            // Backups of some tables may be all that a location has of their node.
+            // A location may have only backups of some of the node's tables.
             boolean isAll =
                     notEmpty.stream().anyMatch(RestoreVerdict::mayHaveAllTables) || record.isAllThatIsNeeded(present);
             isReplaced |= !real.containsAll(notEmpty) && isAll && present.containsAll(needed);
@@ -88,7 +88,7 @@ record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> 
         return new RestoreVerdict(isComplete, isReplaced, real);
     }
 
-    /** A requested backup without a stamp does not tell. */
+    /** Tells whether a backup may have all tables of its node. Without a stamp that is unknown, so the answer is true. */
     static boolean mayHaveAllTables(BackupEntry backup) {
         return backup.stamp().map(LineageStamp::ofAllTables).orElse(true);
     }

@@ -22,11 +22,11 @@ import java.util.Optional;
  *
  * <pre>
  *   searching ──► no backups of the own writer ──────────────────► ready
- *       └───────► some ──► restored, or the note is dismissed ──► ready
+ *       └───────► some ──► restored, or the notice is dismissed ─► ready
  * </pre>
  *
- * <p>Each start begins by searching, so the wait needs no record. Its end has one: a node that shares its location never stops searching
- * there, and must not wait for the store at each start. Safe for use by many threads.
+ * <p>Each start begins by searching, so the wait needs no record. Its end is recorded: a node that shares its location never stops searching there,
+ * and must not wait for the store at each start. Safe for use by many threads.
  */
 public final class RestoreWait {
 
@@ -81,7 +81,7 @@ public final class RestoreWait {
         return gate;
     }
 
-    /** Called when the note or a search has changed. Returns whether the wait has begun or ended. */
+    /** Called when the replacement notice or a search has changed. Returns whether the wait has begun or ended. */
     public synchronized boolean update() {
         Optional<String> before = reason;
         reason = replacement.data().awaitingRestore().flatMap(state -> whyWait(state.since()));
@@ -93,7 +93,7 @@ public final class RestoreWait {
     }
 
     private Optional<String> whyWait(Instant since) {
-        // Before the note, since a search publishes its note before its end.
+        // Read this before the notice, since a search publishes its notice before it reports its end.
         List<String> unsearched = search.unsearched();
         Optional<ReplacementNotice> note = search.note().filter(found -> found.doubt() == Doubt.NEW_DATA);
         if (note.isPresent()) {

@@ -66,7 +66,7 @@ public final class SharedLineage {
         return plans.isEmpty() || merge(plans.get(), askMembers());
     }
 
-    /** Does the same, but asks the members only if the plan store does not show that they have the same data. */
+    /** Works like {@link #exchange}, but asks the members only if the plan store does not show that they have the same data. */
     void share() throws IOException {
         isDue = false;
         if (plans.isPresent() && !merge(plans.get(), false)) {
@@ -83,7 +83,7 @@ public final class SharedLineage {
         return isDue;
     }
 
-    /** A member that joins a cluster has no new data, since it gets that of the others. Returns false if none has answered. */
+    /** Asks the members whether the cluster is new: a joining member gets their data, so its own is not new. Returns false if none answers. */
     boolean askMembers() throws IOException {
         Optional<Instant> before = since();
         if (before.isEmpty()) {

@@ -6,6 +6,6 @@ import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 /**
  * A backup that the replacement notice names.
  *
- * @param doubt what the notice of its own node said when it was begun, unless that was dismissed
+ * @param doubt what the replacement notice of the backup's node said when the backup began, unless that notice was dismissed
  */
 record SuggestedBackup(BackupEntry backup, Doubt doubt) {}

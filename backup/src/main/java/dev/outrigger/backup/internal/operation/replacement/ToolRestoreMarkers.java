@@ -40,9 +40,9 @@ public final class ToolRestoreMarkers {
     private ToolRestoreMarkers() {}
 
     /**
-     * Reads the markers. One that cannot be read costs only a warning, since the table beside it may be intact.
+     * Reads the markers. One that cannot be read causes only a warning, since the table beside it may be intact.
      *
-     * @param roots are not touched, since the start must not wait for their volumes
+     * @param roots the roots of backups. They are not accessed, since the start must not wait for their volumes
      */
     public static ToolRestoreMarkers read(BackupSource source, RestoreTarget target, List<Location> roots) {
         ToolRestoreMarkers found = new ToolRestoreMarkers();

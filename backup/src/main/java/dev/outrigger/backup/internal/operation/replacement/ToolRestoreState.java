@@ -22,7 +22,7 @@ import java.util.function.Function;
  * @param learnedAt when the node has learned of the last one
  * @param known the ids of the restores whose markers may still have a record
  * @param superseded the ids of the node's own restores that were unfinished then
- * @param encrypted names an encrypted backup among them for people, until the node has made a backup
+ * @param encrypted the display name of an encrypted backup that the tool has restored, until the node has made a backup
  * @param unsettled those that {@link LineageTracker} has not taken over yet, the oldest first
  */
 record ToolRestoreState(

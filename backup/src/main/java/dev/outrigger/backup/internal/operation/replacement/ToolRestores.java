@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
  * Learns once of each restore that the backup tool has made while the node was stopped, and stores that in the state directory.
  *
  * <pre>
- *   marker with a record ──► state stored, with the id of the restore ──► marker cut ──► id forgotten
+ *   marker with a record ──► state stored, with the id of the restore ──► record removed from the marker ──► id forgotten
  * </pre>
  *
  * <p>So a crash at any step neither loses a restore, nor lets it supersede a job that was requested later. Safe for use by many threads.
@@ -73,7 +73,7 @@ public final class ToolRestores {
     }
 
     /**
-     * Called once, before the node takes requests and runs jobs.
+     * Records the restores that the markers show. Called once, before the node takes requests and runs jobs.
      *
      * @param unfinished the ids of the node's own restores and backup jobs that would continue
      */

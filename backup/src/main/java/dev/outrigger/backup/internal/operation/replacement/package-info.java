@@ -1,9 +1,9 @@
 /**
  * Keeps a node from hiding or deleting backups that its present data has not made.
  *
- * <p>The <em>lineage</em> lists the backups that the data has made or <em>adopted</em>. Any other backup of the node's writer is
- * <em>foreign</em>, and raises the replacement notice (the <em>note</em>). A complete restore or a dismissal adopts it. The data is
- * <em>new</em> from a start with a new state directory or an emptied data directory until such a restore or dismissal.
+ * <p>The <em>lineage</em> lists the backups that the data has made or <em>adopted</em>. Any other backup of the node's writer is <em>foreign</em>,
+ * and raises the replacement notice. A complete restore or a dismissal adopts it. The data is <em>new</em> from a start with a new state directory or
+ * an emptied data directory until such a restore or dismissal.
  *
  * <p>{@code LineageTracker} has the answers, {@code ForeignBackupScan} applies the rule to a location, and {@code ReplacementService} is what jobs call.
  */

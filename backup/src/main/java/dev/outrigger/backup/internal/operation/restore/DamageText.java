@@ -30,7 +30,7 @@ final class DamageText {
         };
     }
 
-    /** A document that is refused for its format or its signature may be intact, and the message has the remedy for that. */
+    /** Describes a refused document. If its format or signature is the reason, it may be intact, so the refusal's own remedy is used. */
     static String of(BackupId backup, BackupFile file, BadManifestException refusal) {
         Damage damage = refusal.damage();
         return refusal.kind() == BadManifestException.Kind.MALFORMED ? of(backup, file, damage) : damage.reason();

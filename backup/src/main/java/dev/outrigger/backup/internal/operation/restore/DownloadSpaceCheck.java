@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the space for the rest of a download after each wait, since other jobs may have used it meanwhile. It stands between the download and
- * its job, of which a download uses only these methods. Safe for use by many threads.
+ * Checks the space for the rest of a download after each wait, since other jobs may have used it meanwhile. It wraps the job's control, and forwards
+ * only the methods that a download uses. Safe for use by many threads.
  */
 final class DownloadSpaceCheck implements JobControl {
 
@@ -43,7 +43,7 @@ final class DownloadSpaceCheck implements JobControl {
             }
         }
         if (failure != null) {
-            throw new JobStoppedException(JobStoppedException.Reason.RESTORING); // No reader takes that for damage.
+            throw new JobStoppedException(JobStoppedException.Reason.RESTORING); // No reader mistakes this for damage.
         }
     }
 

@@ -6,8 +6,8 @@ import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.store.StoreException;
 
 /**
- * Thrown after a file was reported as in doubt. A test restore has failed then. A restore waits as for any failure of that kind, since it would
- * lose the shards that it has downloaded.
+ * Thrown after a file was reported that the store does not return, although it returns others. A test restore fails then. A restore waits, as for any
+ * store failure of that kind, since it would otherwise lose the shards that it has downloaded.
  */
 final class FileInDoubtException extends StoreException {
 

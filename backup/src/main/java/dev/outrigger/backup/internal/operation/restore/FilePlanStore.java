@@ -118,7 +118,7 @@ public final class FilePlanStore implements PlanStore, AutoCloseable {
         plans.remove(restore.value());
     }
 
-    /** The content is an array that a reader may change. */
+    /** Copies a plan, since the caller may change the array with its content. */
     private static StoredPlan copy(StoredPlan plan) {
         return new StoredPlan(plan.restore(), plan.version(), plan.content().clone());
     }

@@ -108,7 +108,7 @@ public final class MemberRestore {
     private void fail(Staging key, String reason, Exception e) throws IOException {
         if (e instanceof IOException || !reason.equals(e.getMessage())) {
             LOG.warn("Restore {}: table {} failed. {}", key.restore(), key.table(), reason, e);
-        } else { // A refusal, of which the reason says all.
+        } else { // A refusal needs no stack trace.
             LOG.warn("Restore {}: table {} failed. {}", key.restore(), key.table(), reason);
         }
         String error = errorPrefix + reason;
@@ -287,8 +287,8 @@ public final class MemberRestore {
     }
 
     /**
-     * Puts a table in place on a node that decides alone, and then records it as live. Unlike in a cluster, the host may still refuse it. Does
-     * nothing unless all shards are staged.
+     * Puts a table in place on a single node, and then records it as live. Unlike in a cluster, the host may still refuse it. Does nothing unless all
+     * shards are staged.
      */
     void commitAlone(Staging key, JobControl control) throws IOException {
         Optional<RestorePlan> plan = plans.update(
@@ -302,8 +302,8 @@ public final class MemberRestore {
                         + ", or put its restored files in place and open them";
                 runOrFail(key, what, () -> {
                     RestorePlan current = plan.get();
-                    if (!metadataCache.containsKey(
-                            key)) { // The last process has staged the files. Lost ones leave the plan first.
+                    // If an earlier process has staged the files, lost shards are removed from the plan first.
+                    if (!metadataCache.containsKey(key)) {
                         stage(current, table.get(), table.get().shards(), control);
                         current = plans.read(key.restore()).orElseThrow();
                     }
@@ -392,8 +392,7 @@ public final class MemberRestore {
     }
 
     private void commit(StagedTable staged) throws Exception {
-        // Before the call, which may take effect and still fail. The new files may get the names and inodes of old
-        // ones.
+        // Forget them first: the call may take effect and still fail, and new files may reuse old names and inodes.
         context.knownFiles().forget(staged.table());
         HostPauseRecorder.callHost(context.target(), () -> {
             context.target().commit(staged);

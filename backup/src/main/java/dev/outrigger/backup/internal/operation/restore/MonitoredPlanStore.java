@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A plan store that remembers which plans of its last listing cannot be read. So a check calls the store of a host, which may hang, only
- * while it fails anyway. Safe for use by many threads.
+ * A plan store that remembers which plans of its last listing cannot be read. The host's store may hang, and this way a health check calls it only
+ * while the check is failing anyway. Safe for use by many threads.
  */
 public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
 
@@ -98,7 +98,7 @@ public final class MonitoredPlanStore implements PlanStore, AutoCloseable {
         });
     }
 
-    /** Without an explanation, a failure of the host's store would be reported as one of the store of backups. */
+    /** Calls the store. Explains a failure of the host's plan store, which would otherwise be reported as a failure of the backup store. */
     private <T> T call(IoCall<T> call) throws IOException {
         try {
             return call.run();

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Keeps what the tables of one restore share on a member: the manifest, and the files that were fetched before their turn. The manifest has
- * the hashes of all files, so an old copy cannot let wrong data pass. Safe for use by many threads.
+ * Keeps what the tables of one restore share on a member: the manifest, and the files that were prefetched. The manifest has the hashes of all files,
+ * so an old copy cannot let wrong data pass. Safe for use by many threads.
  */
 final class OpenBackupCache {
 
@@ -31,7 +31,7 @@ final class OpenBackupCache {
     private final Function<PlannedTable, Set<Integer>> localShards;
     private final Map<RestoreId, OpenBackup> open = new ConcurrentHashMap<>();
 
-    /** @param tables those of the manifest that were not settled */
+    /** @param tables the tables of the manifest whose restore had not ended when it was read */
     record OpenBackup(Map<TableName, ManifestTable> tables, Prefetch prefetch) {}
 
     OpenBackupCache(Throttle throttle, NodeAddress self, Function<PlannedTable, Set<Integer>> localShards) {

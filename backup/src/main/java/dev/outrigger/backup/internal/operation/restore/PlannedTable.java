@@ -41,7 +41,7 @@ public record PlannedTable(
         return new PlannedTable(source, target, state, Optional.empty(), shards, bytes, new TreeMap<>());
     }
 
-    /** Returns a copy in another state. A settled table stays as it is. */
+    /** Returns a copy in another state. A settled table (live, failed or skipped) stays as it is. */
     public PlannedTable withState(TableState next) {
         return state.isSettled() ? this : new PlannedTable(source, target, next, error, shards, bytes, members);
     }
@@ -92,7 +92,6 @@ public record PlannedTable(
         return progress(member).staged().containsAll(shards);
     }
 
-    /** Returns the progress of a member. */
     public MemberProgress progress(NodeAddress member) {
         return members.getOrDefault(member, new MemberProgress(Set.of(), false));
     }

@@ -83,7 +83,7 @@ public record RestorePlan(
         return new RestorePlan(restore, backup, location, token, replaces, coordinator, false, tables, Map.of());
     }
 
-    /** Returns a copy whose job another member has. */
+    /** Returns a copy with another coordinator. */
     public RestorePlan coordinatedBy(NodeAddress member) {
         return new RestorePlan(restore, backup, location, token, replaces, member, isDraft, tables, obstacles);
     }
@@ -117,7 +117,7 @@ public record RestorePlan(
 
     /** Returns a copy in which some tables have failed, unless they are settled. */
     public RestorePlan aborted(Predicate<TableName> fails, String reason) {
-        // Each table has the reason, and the plan store of a host may take only a MiB.
+        // The reason is stored once for each table, and the plan store of a host may accept only 1 MiB.
         int most = Math.max(MIN_REASON_CHARS, MAX_REASONS_CHARS / Math.max(1, tables.size()));
         String bounded = Excerpt.of(reason, most);
         return withTables(table -> fails.test(table.target()) ? table.failed(bounded) : table);
@@ -188,11 +188,7 @@ public record RestorePlan(
                                 .field("swapped", member.getValue().swapped()));
     }
 
-    /**
-     * Parses a plan.
-     *
-     * @throws RuntimeException if it is malformed, or of a later version
-     */
+    /** @throws RuntimeException if the plan is malformed, or of a later version */
     static RestorePlan decode(byte[] document) {
         JsonObject json = JsonReader.object(document, MAX_BYTES);
         long version = json.optionalLong("format_version").orElse(1);

@@ -41,10 +41,10 @@ import java.util.stream.Collectors;
 /** Plans restores. Checks the backup and all conflicts with existing tables before anything is changed. Used by one thread. */
 public final class RestorePlanner {
 
-    /** The number of tables with a warning of their own, since answers and the records of jobs are bounded. */
+    /** The most tables that get a warning of their own, since responses and job records have a size limit. */
     public static final int MAX_REMOVALS = 20;
 
-    /** A listing of very many pieces takes 12 MiB. */
+    /** The heap that is required for each concurrent listing. A listing of very many pieces takes 12 MiB. */
     private static final int HEAP_BYTES_PER_LISTING = 64 << 20;
 
     private final RestoreContext context;
@@ -54,9 +54,6 @@ public final class RestorePlanner {
     private final TableLayout layout;
     private Optional<String> uncheckedPieces = Optional.empty();
 
-    /**
-     * Creates a planner for a member of a cluster.
-     */
     public RestorePlanner(RestoreContext context, BackupRepository repository, LocalShards local) {
         this.context = context;
         this.repository = repository;
@@ -372,7 +369,7 @@ public final class RestorePlanner {
         }
     }
 
-    /** Reports a file of some tables that is in doubt. Throws any other failure. */
+    /** Reports damage and returns the rejection if the store fails for only one file of these tables. Rethrows any other failure. */
     private RejectedRequestException unreadable(
             RestoreRequest request, List<ManifestTable> tables, FailedReadException failure) throws IOException {
         Optional<BackupFile> file = tables.stream()
@@ -389,7 +386,7 @@ public final class RestorePlanner {
         return damaged(request, file, damage, DamageText.of(request.backup(), file, damage));
     }
 
-    /** Has the damage stored, and returns the rejection with the message for the client. */
+    /** Reports the damage to the listener, and returns the rejection with the message for the client. */
     private RejectedRequestException damaged(RestoreRequest request, BackupFile file, Damage damage, String message) {
         context.damageListener().damaged(request.location(), request.backup(), file, damage);
         return new RejectedRequestException(Reason.UNUSABLE, message);

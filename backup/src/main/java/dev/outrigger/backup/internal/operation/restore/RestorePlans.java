@@ -35,7 +35,6 @@ public final class RestorePlans {
      */
     public record Listing(List<RestorePlan> plans, List<RestoreId> unreadable) {}
 
-    /** Reads all plans. */
     public Listing list() throws IOException {
         List<RestorePlan> plans = new ArrayList<>();
         List<RestoreId> others = new ArrayList<>();

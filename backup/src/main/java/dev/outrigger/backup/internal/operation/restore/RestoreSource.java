@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Reads the backup of a restore or test restore, and reports each file that is damaged or in doubt. Safe for use by many threads.
+ * Reads the backup of a restore or test restore, and reports each file that is damaged or unreadable. Safe for use by many threads.
  *
  * @param plan empty for a test restore
  */
@@ -48,7 +48,6 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
                 + " has been deleted or replaced since the restore began. Restore another backup.");
     }
 
-    /** Reads the metadata of a table. */
     TableMetadata metadata(ManifestTable table) throws IOException, BadManifestException {
         try {
             return repository.files().metadata(table);
@@ -72,12 +71,12 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
         } catch (FailedReadException e) {
             throw unread(shard.file(), e);
         } catch (FileSystemException e) { // Each failure of the location has another type.
-            // A file that is gone, or is there already, has no reason, and is not the fault of the disk.
+            // The exception for a missing or already existing file has no reason text, and the disk is not at fault.
             throw e.getReason() != null || e instanceof AccessDeniedException ? unwritten(directory, e) : e;
         }
     }
 
-    /** Clients get the name within the shard, and the log the whole path. */
+    /** Describes a failed write. Clients get only the file name within the shard, and the log gets the whole path. */
     private static TableException unwritten(Path directory, FileSystemException failure) {
         String file = String.valueOf(failure.getFile());
         String prefix = directory + "/";
@@ -87,7 +86,7 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
         return TableException.ofDisk("Cannot write " + what + " of the restored table to the data directory", failure);
     }
 
-    /** Reports a file if it is in doubt, and returns what to throw. */
+    /** Reports a file if the store fails only for that file, and returns the exception to throw. */
     private StoreException unread(BackupFile file, FailedReadException failure)
             throws IOException, BadManifestException {
         if (!repository.isDoubt(failure, backup)) {

@@ -38,7 +38,7 @@ public final class SingleNodeRestore {
     private final RestoreId restore;
     private final Consumer<String> warnings;
 
-    /** Creates a job for a restore whose plan is stored. */
+    /** Creates a restore whose plan is already stored, and ignores its warnings. */
     public SingleNodeRestore(RestoreContext context, RestoreId restore, BackupRepository.Opener repositories) {
         this(context, restore, repositories, warning -> {});
     }

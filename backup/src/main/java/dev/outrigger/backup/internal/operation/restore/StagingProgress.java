@@ -26,12 +26,7 @@ final class StagingProgress implements TableDownload.ShardListener {
         void record(Set<Integer> staged) throws IOException;
     }
 
-    /**
-     * Creates the recorder.
-     *
-     * @param staged the ids of the shards that are staged already
-     * @param total the number of shards that have to be staged
-     */
+    /** @param total the number of shards that have to be staged, including those in {@code staged} */
     StagingProgress(Set<Integer> staged, int total, Recorder recorder) {
         this.staged = new HashSet<>(staged);
         this.total = total;

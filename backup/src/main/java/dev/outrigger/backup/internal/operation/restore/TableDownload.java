@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Downloads the shards of one table to the staging directories of the host. Used by one thread. */
 public final class TableDownload {
 
-    /** With fewer shards for each thread, the last one would often run alone. */
+    /** The number of shards per thread above which an extra thread is used. With fewer, the last shard would often run alone. */
     private static final int MANY_FOR_EACH = 4;
 
     private final RestoreContext context;
@@ -43,7 +43,7 @@ public final class TableDownload {
         void shardStaged(int shard) throws Exception;
     }
 
-    /** Throws unless so many bytes can be staged. */
+    /** Throws unless the given number of bytes can be staged. */
     @FunctionalInterface
     public interface SpaceCheck {
 

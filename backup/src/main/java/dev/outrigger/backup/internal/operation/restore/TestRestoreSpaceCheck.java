@@ -64,7 +64,7 @@ public final class TestRestoreSpaceCheck {
         }
     }
 
-    /** Tells whether the host certainly opens the table. Otherwise it may have the backup read, which needs no space. */
+    /** Tells whether the host will certainly open the table. Without fingerprints, the test may only read the backup, which needs no space. */
     private boolean hasFingerprints(ManifestTable table, BackupRepository repository) throws IOException {
         try {
             return repository.files().metadata(table).fingerprints() > 0;

@@ -17,10 +17,10 @@ public final class ReconcilerThread implements AutoCloseable {
     private static final Log LOG = Log.of("outrigger.backup");
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Further tables wait. */
+    /** How many tables are put in place at the same time. Further tables wait. */
     private static final int MAX_SWAPS = 32;
 
-    /** One downloads, and the others wait for it or for their stores. */
+    /** How many restores have a staging thread. One downloads, and the others wait for it or for their stores. */
     private static final int MAX_RESTORES = 17;
 
     private final DaemonThreadPool staging = DaemonThreadPool.of("restore-stage", MAX_RESTORES);

@@ -25,7 +25,7 @@ record Replicas(Map<Integer, Set<NodeAddress>> members) {
         members = Map.copyOf(members);
     }
 
-    /** Asks the host; empty if the placement is unknown now. */
+    /** Asks the host where the replicas are. Returns empty if the placement is unknown now. */
     static Optional<Replicas> of(ShardPlacement placement, PlannedTable table) {
         Map<Integer, Set<NodeAddress>> members = new TreeMap<>();
         try {

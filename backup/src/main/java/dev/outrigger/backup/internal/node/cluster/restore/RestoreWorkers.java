@@ -31,8 +31,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Runs the restore work of a member, one piece at a time for each table. Failed work can start again after a backoff. Safe for use by many
- * threads.
+ * Runs the restore work of a member, one step at a time for each table. Failed work can start again after a backoff. Safe for use by many threads.
  */
 final class RestoreWorkers {
 
@@ -66,7 +65,7 @@ final class RestoreWorkers {
      * @param staging downloads shards, with one thread for each restore. One transfers at a time
      * @param others does all other work, for all tables at once, because the host's work for one table may depend on another table
      * @param listener receives the number of downloaded bytes
-     * @param retriesOf returns the retries of one piece of work
+     * @param retriesOf returns the retries of one step
      */
     RestoreWorkers(
             Executor staging,
@@ -93,7 +92,6 @@ final class RestoreWorkers {
 
     private record Backoff(int failures, Instant retryAt) {}
 
-    /** A piece of work for a table. */
     @FunctionalInterface
     interface Step {
 
@@ -135,7 +133,7 @@ final class RestoreWorkers {
         }
     }
 
-    /** Takes the table that is staged after some work. */
+    /** Removes and returns the queued staging work of the same restore that is next, if there is any. */
     private synchronized Optional<Work> next(Work ended) {
         if (ended.kind != Kind.STAGE) {
             return Optional.empty();
@@ -239,7 +237,7 @@ final class RestoreWorkers {
             } catch (Exception | OutOfMemoryError e) { // Any error of the host, the store or the plans is retried.
                 Thread.interrupted();
                 backOff(key);
-                if (kind != Kind.ABORT) { // Nobody waits for that.
+                if (kind != Kind.ABORT) { // Nobody waits for an abort.
                     obstacles.put(key.restore(), Excerpt.of(describe(e), MAX_OBSTACLE_CHARS));
                 }
                 LOG.warn("Restore {}: {} of {} failed; trying again", key.restore(), kind, key.table(), e);
@@ -276,7 +274,7 @@ final class RestoreWorkers {
             return watch;
         }
 
-        /** The coordinator learns of it from the plan. */
+        /** Records why the work waits. The coordinator reads the reason from the plan. */
         @Override
         public void waiting(String reason) {
             waits = true;
