@@ -62,7 +62,7 @@ public final class ApproximateSet {
         }
     }
 
-    /** Returns the slot that has the hash, or the free one for it. Its number comes from other bits than those that skip hashes. */
+    /** Returns the slot that has the hash, or the free slot for it. Uses the high bits, because the low bits decide which hashes are skipped. */
     private int slotOf(long hash) {
         int slot = (int) (hash >>> 32) & (slots.length - 1);
         while (slots[slot] != EMPTY && slots[slot] != hash) {

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Commits, aborts and deletes a backup by writing its manifest. Who writes it first decides for ever whether there is a backup, because the
- * name of the manifest never becomes free again:
+ * Commits, aborts and deletes a backup by writing its manifest. The first write decides for ever whether there is a backup, because the name of the
+ * manifest never becomes free again:
  *
  * <pre>
  *   free ──commit──► manifest ──delete──► tombstone "deleting" ──finishDeletion──► tombstone "deleted"
@@ -54,11 +54,11 @@ public final class BackupCommit {
     }
 
     /**
-     * Commits a backup with one conditional write, unless the name is taken. If the response is lost, reads what has the name.
+     * Commits a backup with one conditional write, unless the name is taken. If the response is lost, reads the stored file.
      *
      * @return the manifest or tombstone that has the name now
-     * @throws BadManifestException if what has the name is unreadable
-     * @throws IOException if it is unknown who has the name; the next attempt finds out
+     * @throws BadManifestException if the stored file is unreadable
+     * @throws IOException if it is unknown whether the write took effect; the next attempt finds out
      */
     public Manifest commit(Manifest manifest) throws IOException, BadManifestException {
         try {
@@ -74,7 +74,7 @@ public final class BackupCommit {
     }
 
     /**
-     * Prevents that the backup is ever committed, unless it is already.
+     * Writes a tombstone so that the backup can never be committed. Changes nothing if it is already committed.
      *
      * @return the manifest or tombstone that has the name now
      */
@@ -124,7 +124,7 @@ public final class BackupCommit {
         replace(tombstone(ManifestStatus.DELETED).withDeletion(deletion));
     }
 
-    /** Signs a tombstone that is only accepted as long as this host accepts unsigned manifests, or an earlier key. */
+    /** Signs a tombstone with the current key if it is unsigned or has an earlier key, which this host may stop accepting. */
     public void signTombstone() throws IOException {
         Optional<ManifestSigner> later = signer.strict();
         if (later.isPresent()) {

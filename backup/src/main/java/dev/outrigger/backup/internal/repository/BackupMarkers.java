@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Prevents that a backup is deleted while it is being restored. Restore and deletion each write a marker first, and then look for that of the
- * other, so at least one of them finds the other. A deletion happens only after a decision, which the first one writes who can:
+ * Keeps a backup from being deleted while it is being restored. A restore and a deletion each write a marker first, and then look for the other's
+ * marker, so at least one of them finds the other. Whichever first writes the deletion's decision file decides whether the backup stays:
  *
  * <pre>
  *   restore:   marker ──► decides all open deletions: the backup stays ──► reads the manifest ──► … ──► removes the marker
@@ -52,7 +52,7 @@ public final class BackupMarkers {
     /**
      * Stops all deletions of a backup that are not decided yet.
      *
-     * @param restore whose marker is written
+     * @param restore the marker of the restore, which the caller has already written
      * @throws RejectedRequestException with {@code CONFLICT} if it is decided that the backup is deleted
      * @throws IOException if the store fails
      */
@@ -81,7 +81,7 @@ public final class BackupMarkers {
     /**
      * Decides that a backup is deleted, after the marker of the deletion was written.
      *
-     * @param restores of the backup, read after that
+     * @param restores the restores of the backup, read after the marker was written
      */
     public void decideDeletion(BackupMarker deletion, List<BackupMarker> restores, Check check)
             throws IOException, RejectedRequestException {
@@ -108,14 +108,13 @@ public final class BackupMarkers {
     @FunctionalInterface
     public interface Check {
 
-        /** Allows the deletion. */
         Check NONE = () -> {};
 
         /** Throws if the backup must stay. */
         void run() throws IOException, RejectedRequestException;
     }
 
-    /** Decides about a deletion, unless that has happened. Returns who has decided. */
+    /** Writes the decision file of a deletion, unless it exists. Returns the marker of the job that wrote it first. */
     private BackupMarker decide(MarkerName deletion, BackupMarker decider) throws IOException {
         try {
             store.putIfAbsent(deletion.decision().file(), decider.encode());

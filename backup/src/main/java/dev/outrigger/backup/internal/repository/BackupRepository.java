@@ -98,7 +98,7 @@ public final class BackupRepository implements AutoCloseable {
         }
     }
 
-    /** Asks an open repository. Records no job, since its caller may have given up. */
+    /** A query of an open repository. It must not create a job, since its caller may have stopped waiting. */
     @FunctionalInterface
     public interface Query<T> {
 
@@ -120,7 +120,7 @@ public final class BackupRepository implements AutoCloseable {
         return new BackupRepository(location, new DryRunStore(store), signer, encryption).knowing(tombstones);
     }
 
-    /** Returns a view of this repository that shares what others with the same keys have read. */
+    /** Returns a view of this repository that uses a cache of tombstones. All users of the cache must have the same keys. */
     public BackupRepository knowing(KnownTombstones known) {
         return new BackupRepository(location, store, signer, encryption, unwrittenMarks, writtenChanges, known);
     }
@@ -162,7 +162,7 @@ public final class BackupRepository implements AutoCloseable {
         return new ManifestBatchReader(location, store, signer, tombstones);
     }
 
-    /** Returns the manifests that this node could have signed itself. What it copies from one of them gets its signature. */
+    /** Returns a reader that accepts only manifests which this node could have signed, because the node signs whatever it copies from them. */
     public StoredManifests ownManifests() {
         return new StoredManifests(store, signer.strict().orElse(signer));
     }
@@ -175,12 +175,12 @@ public final class BackupRepository implements AutoCloseable {
         return new ColdStoragePieces(store.pieces(), pieces());
     }
 
-    /** Writes the mark that ends a series. If that fails, {@link #hasEnded} tries again. */
+    /** Writes the damage marker that ends a series. If that fails, {@link #hasEnded} tries again. */
     public void endSeries(SeriesId series) throws IOException {
         unwrittenMarks.write(this, series);
     }
 
-    /** Tells a backup whether a series has its mark. First writes the mark if this process has failed to. */
+    /** Tells whether a series has a damage marker. If this process has failed to write that marker earlier, writes it first. */
     public boolean hasEnded(SeriesId series) throws IOException {
         if (unwrittenMarks.contains(location, series)) {
             endSeries(series);
@@ -247,7 +247,7 @@ public final class BackupRepository implements AutoCloseable {
     }
 
     /**
-     * Tells whether a failure is <em>doubt</em>: the file fails again and again, while the store returns the manifest of its backup.
+     * Tells whether a file is <em>in doubt</em>: reading it fails repeatedly, while the store still returns the manifest of its backup.
      *
      * @throws IOException if the store fails for the manifest too, or in another way
      */
@@ -343,7 +343,7 @@ public final class BackupRepository implements AutoCloseable {
         store.list(StoreProbe.PREFIX, "", 1);
     }
 
-    /** Returns what the answers of the store have shown to cost money. */
+    /** Returns the properties of the store that cost money, as far as its responses have revealed them. */
     public List<StoreCaveat> caveats() {
         return store.caveats();
     }

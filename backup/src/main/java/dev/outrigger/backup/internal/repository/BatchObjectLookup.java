@@ -22,10 +22,10 @@ final class BatchObjectLookup {
 
     private static final int PAGE = 1_000;
 
-    /** A bucket bills a page like a dozen requests for single files, and pages wait for each other. */
+    /** One page of a listing costs as much as a dozen requests for single files, and pages cannot be fetched in parallel. */
     private static final int MIN_NAMES_PER_PAGE = 10;
 
-    /** The metadata and the shards of even a small backup are far apart. */
+    /** This many pages are always allowed, because the metadata and the shards of even a small backup are far apart in a listing. */
     private static final int FREE_PAGES = 3;
 
     private BatchObjectLookup() {}
@@ -62,7 +62,7 @@ final class BatchObjectLookup {
      * Lists only the pages on which the names are, and gives up if other files spread them over too many. So a file may exist although the
      * result lacks it.
      *
-     * @param expected how many names the pages may be trusted to find
+     * @param expected how many names the listing is expected to find; a greater number allows more pages
      * @param wanted receives the names that no page has reached
      */
     private static Map<ObjectName, StoredObject> find(
@@ -93,7 +93,7 @@ final class BatchObjectLookup {
         return found;
     }
 
-    /** Is no longer than the text after which the listing begins, since some stores want that text to have the prefix. */
+    /** Returns a common prefix that is shorter than {@code first}, since some stores require the start key of a listing to have the prefix. */
     private static String commonPrefix(String first, String last) {
         int length = 0;
         while (length < Math.min(first.length() - 1, last.length()) && first.charAt(length) == last.charAt(length)) {

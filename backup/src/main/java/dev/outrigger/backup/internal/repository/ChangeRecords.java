@@ -89,7 +89,7 @@ public final class ChangeRecords {
         return writers.stream().findFirst().map(encoded -> new WriterName(URLDecoder.decode(encoded, UTF_8)));
     }
 
-    /** Tells which tables have a record now, also where this process has filed the writer's records under another. Reads no record. */
+    /** Tells which tables have a change record, including records that this process has stored under another writer. Reads only names. */
     public Predicate<TableName> tables(WriterName writer) throws IOException {
         Set<String> keys = new HashSet<>();
         list(writer).forEach(name -> keys.add(name.table()));

@@ -32,7 +32,7 @@ public final class ColdStoragePieces {
     /** Empty if no piece can be archived. */
     private volatile Optional<ApproximateSet> archivable = Optional.empty();
 
-    /** @param store that of the pieces */
+    /** @param store the store of {@code pieces/} */
     ColdStoragePieces(ObjectStore store, PieceStore pieces) {
         this.store = store;
         this.pieces = pieces;
@@ -51,7 +51,7 @@ public final class ColdStoragePieces {
     /**
      * Checks the pieces of some shards, whose lists are intact. Called after {@link #list}.
      *
-     * @return a warning if not all were asked for
+     * @return a warning if only a sample of the pieces was checked
      * @throws StoreException if one is archived
      */
     public Optional<String> requireNone(SeriesId series, List<ManifestShard> shards) throws IOException {

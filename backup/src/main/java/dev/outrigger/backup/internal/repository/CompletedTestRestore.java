@@ -14,10 +14,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The last successful test restore from a writer's backups. Stored beside them , so that it is known
- * after a restart and on all members of a cluster, even if the backup was deleted since.
+ * The last successful test restore from a writer's backups. Stored beside them, so that it is known after a restart and on all members of a cluster,
+ * even if the backup was deleted since.
  *
- * @param backup that was restored
  * @param provenAt when the test restore ended
  * @param duration how long it took: the time that a real restore needs
  * @param dataTime when the backup was requested: later data would have been lost

@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.repository;
 
 import java.util.Locale;
 
-/** The state of a damaged file. */
 public enum DamagedFileState {
     /** The file does not exist. */
     MISSING,

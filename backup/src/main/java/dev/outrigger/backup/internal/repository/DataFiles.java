@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataFiles {
 
-    /** More than age adds to the largest metadata. */
+    /** An upper bound for the bytes that encryption with age adds to the largest metadata. */
     private static final int MAX_ENCRYPTION_BYTES = 64 << 10;
 
     private final ObjectStore store;

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  * Removes data files and locks. Nobody else does. One rule makes that safe: a data file has one owner, and is removed only if that backup can
  * never name it again. So it does not matter how late a removal happens. Each method says why the rule holds for it.
  *
- * <p>A writer removes what it knows to have written. A cleanup counts the files that it has found in the store. Used by one
- * thread; removes several files at once, on other threads.
+ * <p>A writer removes what it knows to have written. A cleanup uses the {@code collect} methods, which also count the files that they remove. Used by
+ * one thread; removes several files at once, on other threads.
  */
 public final class FileRemoval {
 
@@ -80,7 +80,7 @@ public final class FileRemoval {
         store.delete(names.lock());
     }
 
-    /** Removes the files that the caller has written and their backup does not name, if they still are what was written. */
+    /** Removes the files that the caller has written and the manifest does not name, unless they have been replaced since. */
     public void removeUnused(List<StoredObject> written, Manifest decided) throws IOException {
         Set<ObjectName> unused = Set.copyOf(unused(written.stream().map(StoredObject::name), decided));
         List<StoredObject> own =
@@ -102,7 +102,7 @@ public final class FileRemoval {
         return isUnused;
     }
 
-    /** Collects the files that a lock names and its backup does not, and then the lock. Returns these files. */
+    /** Removes and counts the files that a lock names and its backup does not, and then the lock. Returns these files. */
     public List<ObjectName> collectUnused(StoredLock lock, Manifest decided) throws IOException {
         List<ObjectName> unused = lock.lock().isPresent() ? unused(lock.lock().get(), decided) : List.of();
         collect(unused);
@@ -128,8 +128,8 @@ public final class FileRemoval {
     }
 
     /**
-     * Returns the shards that only unused metadata lists, by the name of that. The node may lack the key to encrypted metadata, so one listing
-     * finds those shards by the names of their archives.
+     * Finds the shards that the lock does not list, for each metadata file that the backup does not use. The node may lack the key to encrypted
+     * metadata, so one listing finds those shards by the names of their archives.
      */
     private Map<ObjectName, Set<Integer>> unlistedShards(LockRecord lock, BackupId id, Set<ObjectName> used)
             throws IOException {
@@ -186,7 +186,7 @@ public final class FileRemoval {
     }
 
     /**
-     * Collects the files of deleted backups, and then their locks. A tombstone cannot name files of another backup.
+     * Removes and counts the files of deleted backups, and then their locks. A tombstone cannot name files of another backup.
      *
      * @param leftAlone receives the reason for each file that stays
      */
@@ -232,8 +232,8 @@ public final class FileRemoval {
     }
 
     /**
-     * Collects a file if every backup that can have written it is decided, and does not name it. Returns who may need it. The file may stay
-     * until {@link #finishOwnerless}.
+     * Removes a file if every backup that can have written it has a manifest or tombstone that does not name it. Returns who may need the file. The
+     * removal may be delayed until {@link #finishOwnerless}.
      */
     public OrphanFinder.Owner collectIfOwnerless(DataFileName file, OrphanFinder owners) throws IOException {
         OrphanFinder.Owner owner = owners.of(file.file(), file);
@@ -255,7 +255,7 @@ public final class FileRemoval {
         collect(names, Map.of());
     }
 
-    /** @param listed some of the files; the store is asked about the others, so that none counts that was gone before */
+    /** @param listed the files that are known to exist. The others are looked up, so that a file that was already gone is not counted */
     private void collect(List<ObjectName> names, Map<ObjectName, StoredObject> listed) throws IOException {
         inOrder(names, name -> {
             control.throwIfStopped();
@@ -270,7 +270,7 @@ public final class FileRemoval {
         });
     }
 
-    /** Removes all archives at once, and then all metadata, since that may be their only list. */
+    /** Removes the archives in parallel, and the metadata only afterwards, because it may be the only list of the archives. */
     private void inOrder(List<ObjectName> names, ParallelRequests.Action<ObjectName> removal) throws IOException {
         List<ObjectName> archives = new ArrayList<>();
         List<ObjectName> metadata = new ArrayList<>();
@@ -281,7 +281,7 @@ public final class FileRemoval {
         ParallelRequests.of(store).forEach(metadata, removal);
     }
 
-    /** Collects the unfinished writes of backups that are decided. */
+    /** Removes the unfinished writes of backups that have a manifest or tombstone. */
     public void collectUnfinished(OrphanFinder owners) throws IOException {
         for (ObjectName name : store.unfinished()) {
             if (owners.isDecided(name)) {
@@ -296,12 +296,12 @@ public final class FileRemoval {
         unfinishedWrites += store.removeUnfinished(name.value(), false);
     }
 
-    /** Returns the number of collected data files. */
+    /** Returns the number of data files that the {@code collect} methods have removed. */
     public long files() {
         return files.sum();
     }
 
-    /** Returns their total length. */
+    /** Returns the total length of the removed files that {@link #files()} counts. */
     public long bytes() {
         return bytes.sum();
     }

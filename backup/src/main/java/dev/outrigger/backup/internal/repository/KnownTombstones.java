@@ -25,7 +25,7 @@ public final class KnownTombstones {
     private final Map<VersionMap.Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
     private final Duration patience;
 
-    /** @param patience how long a reader waits for the answer to another one, whose request may hang */
+    /** @param patience how long a thread waits for another thread's read of the same tombstone, which may hang */
     public KnownTombstones(Duration patience) {
         this.patience = patience;
     }
@@ -42,7 +42,7 @@ public final class KnownTombstones {
     }
 
     /**
-     * Announces a read, or waits for the thread that has done so. The cleanup at the start and the first list run side by side.
+     * Registers a read, or waits for the thread that already reads this version. At startup, the cleanup and the first listing run in parallel.
      *
      * @return what the caller must run after its read
      */

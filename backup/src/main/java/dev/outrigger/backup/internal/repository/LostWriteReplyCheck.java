@@ -19,7 +19,7 @@ final class LostWriteReplyCheck {
 
     private LostWriteReplyCheck() {}
 
-    /** Returns the object if it has the content. It then survives a crash. */
+    /** Returns the object if it has the expected content, after making it durable. */
     static Optional<StoredObject> find(ObjectStore store, ObjectName name, ObjectStore.Content content)
             throws IOException {
         Optional<StoredObject> object = store.stat(name);

@@ -29,10 +29,10 @@ import java.util.function.Function;
  */
 public final class ManifestBatchReader {
 
-    /** For the documents that are read at once. Each needs about ten times its length while it is decoded. */
+    /** Limits the total length of the manifests that are read at once. Each needs about ten times its length while it is decoded. */
     private static final long MAX_BYTES = Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 64);
 
-    /** Nobody waits for another reader of a longer document, since that is hardly a final tombstone. */
+    /** A longer file is hardly a final tombstone, so its readers do not wait for each other's result. */
     private static final int TOMBSTONE_BYTES = 1_024;
 
     /** Each batch starts threads, so each thread gets several manifests. */
@@ -184,7 +184,7 @@ public final class ManifestBatchReader {
             return Optional.empty();
         }
         Manifest manifest = manifests.decode(document.get(), id);
-        // With another length, the tombstone has replaced the listed version, which somebody can put back.
+        // If the length differs, the listed version is not this tombstone, but a manifest that somebody can put back.
         if (manifest.status().isFinal() && document.get().length == listed.bytes() && isSigned(document.get(), id)) {
             tombstones.add(version(listed), manifest.status());
         }

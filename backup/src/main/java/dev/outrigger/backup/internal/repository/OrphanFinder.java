@@ -32,7 +32,7 @@ public final class OrphanFinder {
     /** The states of the backups for which the store was asked. */
     private final Map<BackupId, State> states = new HashMap<>();
 
-    /** What a dry run takes for aborted. */
+    /** The backups that a dry run treats as aborted. */
     private final Set<BackupId> aborted = new HashSet<>();
 
     private enum State {
@@ -81,7 +81,7 @@ public final class OrphanFinder {
         files.add(file.value());
     }
 
-    /** Takes a backup for aborted, though it has no tombstone. */
+    /** Treats a backup as aborted, although it has no tombstone. */
     public void addAborted(BackupId id) {
         add(id);
         aborted.add(id);
@@ -111,7 +111,7 @@ public final class OrphanFinder {
         return !backups.mayContain(id.value()) && state(id) == State.DECIDED && !backups.mayContain(id.value());
     }
 
-    /** Returns whether every backup at this location that can have begun to write an object is decided, and there is one. */
+    /** Tells whether at least one backup here can have written an object, and all such backups have a manifest or tombstone. */
     boolean isDecided(ObjectName name) throws IOException {
         List<BackupId> writers = BackupNames.idOfManifest(name)
                 .or(() -> BackupNames.idOfLock(name))
@@ -146,7 +146,7 @@ public final class OrphanFinder {
         return known;
     }
 
-    /** Adds the files of the backup, if it is decided. */
+    /** Reads the state of a backup from the store. If it has a manifest or tombstone, also adds its files. */
     private State look(BackupId id) throws IOException {
         try {
             StoredManifests.WithLock found = manifests.readWithLock(id);

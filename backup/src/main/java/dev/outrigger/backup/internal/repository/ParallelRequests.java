@@ -29,7 +29,6 @@ public final class ParallelRequests {
         R ask(T item) throws IOException;
     }
 
-    /** Does something with one item. */
     @FunctionalInterface
     public interface Action<T> {
         void run(T item) throws IOException;
@@ -44,7 +43,7 @@ public final class ParallelRequests {
         return limit;
     }
 
-    /** Returns a lower limit, for requests whose answers may need much memory. */
+    /** Returns a copy with a lower limit, for requests whose responses may need much memory. */
     public ParallelRequests atMost(long requests) {
         return new ParallelRequests((int) Math.max(1, Math.min(limit, requests)));
     }
@@ -58,7 +57,6 @@ public final class ParallelRequests {
         return new ShardThreads("lookup", limit > 1 && work.size() > 1 ? limit : 0).runIo(work);
     }
 
-    /** Runs an action for each item. */
     public <T> void forEach(Collection<? extends T> items, Action<T> action) throws IOException {
         map(items, (T item) -> {
             action.run(item);

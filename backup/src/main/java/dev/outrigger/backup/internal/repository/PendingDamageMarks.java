@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The series in which this process has found damage, and whose mark the store has not taken. A disk that fails to read often turns read-only
- * too. Safe for use by many threads.
+ * The series in which this process has found damage, but could not write the damage marker. A disk that fails to read often turns read-only too. Safe
+ * for use by many threads.
  */
 final class PendingDamageMarks {
 

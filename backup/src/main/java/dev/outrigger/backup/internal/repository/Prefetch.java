@@ -33,7 +33,7 @@ public final class Prefetch {
     static final int BATCHES_IN_HEAP = 32;
     private static final int MAX_BATCH_ITEMS = 256;
 
-    /** Fewer files at once would save less than it costs that nothing is unpacked meanwhile. */
+    /** Nothing is unpacked while a batch is fetched, so a batch of fewer files would cost more time than it saves. */
     static final int MIN_BATCH_ITEMS = 8;
 
     private final List<Item> items;
@@ -53,7 +53,7 @@ public final class Prefetch {
      */
     public record Item(BackupFile file, Optional<ManifestShard> shard) {
 
-        /** Returns the metadata of a table, or a list without its pieces. */
+        /** Returns an item for the metadata of a table, or for a piece list without its pieces. */
         public static Item document(BackupFile file) {
             return new Item(file, Optional.empty());
         }
@@ -83,7 +83,7 @@ public final class Prefetch {
      * Sends no request yet.
      *
      * @param items in the order in which the job begins to read them; it may leave some out
-     * @param throttle that of the readers
+     * @param throttle the throttle that the readers use
      */
     public Prefetch(List<Item> items, Throttle throttle) {
         this.batchBytes = Math.min(
@@ -121,7 +121,7 @@ public final class Prefetch {
         return batches.stream().flatMap(batch -> batch.take(name).stream()).findFirst();
     }
 
-    /** Returns false if the file is not among those that are left. */
+    /** Fetches the batch that contains a file. Returns false if the file is not among the remaining items. */
     private synchronized boolean fetchFrom(ObjectName name, ObjectStore store, JobControl control) throws IOException {
         int wanted = next;
         while (wanted < items.size() && !items.get(wanted).file().name().equals(name)) {

@@ -44,7 +44,7 @@ final class PrefetchBatch {
     /**
      * Fetches the files, and then their pieces. Ends at the first failure.
      *
-     * @param store repeats no request, since the tables before a bad file wait for the batch too
+     * @param store must not retry requests, or one bad file would also delay the tables before it in the batch
      */
     static PrefetchBatch fetch(List<Item> items, ObjectStore store, JobControl control) throws IOException {
         PrefetchBatch batch = new PrefetchBatch(items);

@@ -17,7 +17,7 @@ final class PrefetchingStore extends ReadForwardingStore {
     private final Source files;
     private final Source pieces;
 
-    /** Has the content of some files. */
+    /** Supplies the content of prefetched files. */
     @FunctionalInterface
     interface Source {
         Optional<byte[]> take(ObjectName name) throws IOException;

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
  */
 final class PrefixListing {
 
-    /** Otherwise ids of two months would have all tombstones of the year under their common beginning. */
+    /** With a single group, the common prefix of ids from two months would match all tombstones of the year. */
     private static final int MAX_GROUPS = 3;
 
     private static final int NAMES_PER_PAGE = 1_000;
 
-    /** Pages come one after the other, while the listings of single prefixes are short and run at once. */
+    /** A group may list one more page for this many prefixes. Pages are sequential, while listings of single prefixes are short and parallel. */
     private static final int PREFIXES_PER_PAGE = 8;
 
     private final ObjectStore store;
@@ -56,7 +56,7 @@ final class PrefixListing {
         return found;
     }
 
-    /** Divides sorted prefixes by the longest beginning of which they have only a few. */
+    /** Groups sorted prefixes by their first characters, using as many characters as still give only a few groups. */
     private static Collection<List<String>> groups(List<String> sorted) {
         Collection<List<String>> best = List.of(sorted);
         for (int length = commonBeginning(sorted).length() + 1; best.size() < sorted.size(); length++) {
@@ -74,7 +74,7 @@ final class PrefixListing {
         return best;
     }
 
-    /** A few ids of an operator must not take the common beginning from those of the schedule. */
+    /** Groups the majority separately, so that a few ids chosen by an operator do not shorten the common prefix of the scheduled ids. */
     private static List<List<String>> groupsApart(List<String> most, List<String> sorted) {
         List<String> others = new ArrayList<>(sorted);
         others.removeAll(Set.copyOf(most));

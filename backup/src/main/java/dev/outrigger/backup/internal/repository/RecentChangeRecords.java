@@ -29,7 +29,7 @@ final class RecentChangeRecords {
         return Optional.ofNullable(latest.get(name));
     }
 
-    /** Notes that a record of one writer has gone under the name of another. */
+    /** Remembers that a record of one writer was stored under the name of another writer. */
     synchronized void redirected(WriterName from, WriterName to) {
         redirections.put(from, to);
     }

@@ -28,7 +28,7 @@ public final class RecordFiles {
         return list(kind, prefix, Integer.MAX_VALUE);
     }
 
-    /** Returns only the first of these records. */
+    /** Lists at most {@code limit} records of one kind whose names begin with a prefix. */
     <T extends RecordName> List<T> list(Class<T> kind, String prefix, int limit) throws IOException {
         List<T> found = new ArrayList<>();
         store.forEach(

@@ -47,7 +47,6 @@ public final class Repositories implements BackupRepository.Opener {
     private final KnownTombstones tombstones = new KnownTombstones(Duration.ofSeconds(1));
     private final Map<Location, Long> ownWrites = new ConcurrentHashMap<>();
 
-    /** The capabilities of each probed location. */
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
 
     /** One lock for each location, so that this node does not probe a location twice at the same time. */
@@ -154,7 +153,7 @@ public final class Repositories implements BackupRepository.Opener {
         return ask(location, StoreChecks.TIMEOUT, query);
     }
 
-    /** Opens a repository for a caller that gives up after another time of silence. */
+    /** Runs a query at a location, and gives up if the store is silent for the given timeout. */
     public <T> T ask(Location location, Duration timeout, BackupRepository.Query<T> query)
             throws IOException, RejectedRequestException {
         return checks.run(
@@ -199,7 +198,7 @@ public final class Repositories implements BackupRepository.Opener {
         return open(this, location.toString(), job);
     }
 
-    /** Opens a repository for a job. To open a directory is a request too. */
+    /** Opens a repository for a job. The opening is retried too, because opening a directory already accesses the store. */
     public static BackupRepository open(BackupRepository.Opener opener, String location, JobControl job)
             throws IOException, RejectedRequestException {
         Retries retries = job.retries();

@@ -19,7 +19,7 @@ final class RetryingListing implements Visitor {
 
     private String greatest = "";
 
-    /** The visited names with which the greatest one begins. Other such names may still come, since a bucket may list them late. */
+    /** The visited names that are prefixes of {@code greatest}. Other prefixes of it may still come, since a bucket may list them late. */
     private final List<String> beginnings = new ArrayList<>();
 
     private boolean isRepeated;

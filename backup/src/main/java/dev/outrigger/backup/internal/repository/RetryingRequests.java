@@ -31,7 +31,7 @@ final class RetryingRequests implements RequestRepeater {
 
     private volatile boolean hasFailedOutside;
 
-    /** @param store that of the location, without retries */
+    /** @param store the store of the location, without retries */
     RetryingRequests(Location location, ObjectStore store, Retries retries) {
         this.location = location;
         this.store = store;
@@ -53,7 +53,7 @@ final class RetryingRequests implements RequestRepeater {
         }
     }
 
-    /** Sends a request that a bad file can fail. */
+    /** Sends a request that can fail because of one bad file. */
     <T> T ask(String kind, Request<T> request) throws IOException {
         try (Tries tries = begin(kind)) {
             T result = repeat(tries, true, request);
@@ -74,12 +74,12 @@ final class RetryingRequests implements RequestRepeater {
         });
     }
 
-    /** Notes that a request of the job has failed which is not repeated. */
+    /** Records that a request which the job sent without retries has failed. */
     void failedOutside() {
         hasFailedOutside = true;
     }
 
-    /** A first try is in doubt too while another thread waits. */
+    /** Tells whether the disk may have been unmounted: this request is a retry, one without retries has failed, or another thread waits. */
     boolean mayBeUnmounted(boolean again) {
         return again || hasFailedOutside || retries.isWaiting();
     }
@@ -108,7 +108,7 @@ final class RetryingRequests implements RequestRepeater {
         if ((isSuspect && storeAnswers()) ? tries.awaitFile(failure) : tries.awaitStore(failure)) {
             return;
         }
-        // Readers record doubt about a file for some kinds of failure. An outage must not look like one of those.
+        // For some kinds of failure, readers record the file as unreadable. An outage must not look like one of those.
         throw isSuspect && !tries.hasFailedAlone()
                 ? new StoreException(StoreException.Kind.WAIT, failure.diagnosis(), e)
                 : e;
@@ -140,7 +140,10 @@ final class RetryingRequests implements RequestRepeater {
         }
     }
 
-    /** While a disk is mounted again, its mount point is an empty directory. All files seem to be missing then, and a write goes to another disk. */
+    /**
+     * Throws if the witness has vanished. While a disk is being remounted, its mount point is an empty directory. All files seem to be missing then,
+     * and a write goes to another disk.
+     */
     void requireWitness() throws IOException {
         List<ObjectName> known = witness;
         for (ObjectName name : known) {

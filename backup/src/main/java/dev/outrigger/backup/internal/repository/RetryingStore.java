@@ -32,7 +32,7 @@ final class RetryingStore extends ReadForwardingStore {
         this.requests = requests;
     }
 
-    /** @param store closed with the result. If it has retries, these take their place */
+    /** @param store is closed with the returned store. Any retries that it already has are replaced */
     static ObjectStore of(Location location, ObjectStore store, Retries retries) {
         ObjectStore plain = plain(store);
         return retries.isEnabled() ? new RetryingStore(plain, new RetryingRequests(location, plain, retries)) : plain;
@@ -75,7 +75,7 @@ final class RetryingStore extends ReadForwardingStore {
                 }));
     }
 
-    /** A poor link or a proxy may let only small pieces pass, so the order of magnitude belongs to the kind of the request. */
+    /** Tracks outages separately for each order of magnitude of the length, because a poor link or a proxy may let only small pieces pass. */
     @Override
     public StoredObject putPiece(ObjectName name, ChunkedBytes content) throws IOException {
         String kind = "write piece of " + Long.highestOneBit(content.length());
@@ -90,7 +90,7 @@ final class RetryingStore extends ReadForwardingStore {
         return written;
     }
 
-    /** A write whose reply was lost may have taken the name itself. */
+    /** Writes a new object. If a retry finds the name taken, checks whether an earlier try has succeeded and only its reply was lost. */
     private StoredObject putOnce(
             String kind, ObjectName name, Content content, RequestRepeater.Request<StoredObject> put)
             throws IOException {
@@ -192,7 +192,7 @@ final class RetryingStore extends ReadForwardingStore {
         });
     }
 
-    /** Is not repeated, since routes and health checks wait for a running probe. */
+    /** Probes without retries, since routes and health checks wait for a running probe. */
     @Override
     public StoreCapabilities probe(String owner) throws IOException {
         return store.probe(owner);

@@ -27,10 +27,10 @@ public final class StoreChecks {
     /** How long a store may be silent. Checks that get answers may take any time. */
     public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** After this silence, the lane of requests gets a thread in place of the one that waits. */
+    /** If the store is silent for this long, the thread pool of requests gets an extra thread in place of the waiting one. */
     private static final Duration SPARE_AFTER = Duration.ofSeconds(1);
 
-    /** A dead network disk never returns a thread. */
+    /** Limits the abandoned checks for each location, because a call to a dead network disk blocks its thread for ever. */
     private static final int MAX_ABANDONED = 16;
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -55,7 +55,7 @@ public final class StoreChecks {
         this.nanoTime = nanoTime;
     }
 
-    /** Sets the lane of requests, whose few threads must stay free for other locations. */
+    /** Sets how to grow and shrink the thread pool of requests, whose few threads must stay free for other locations. */
     public void relieve(Runnable addThread, Runnable removeThread) {
         lane = Optional.of(new Lane(addThread, removeThread));
     }

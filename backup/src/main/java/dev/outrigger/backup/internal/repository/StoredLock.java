@@ -8,7 +8,6 @@ import java.util.Optional;
 /**
  * A lock at a location.
  *
- * @param id the locked id
  * @param stored the object's metadata, read before its content
  * @param lock the content; empty if it is malformed or its signature is wrong
  */

@@ -34,7 +34,7 @@ public final class StoredLocks {
         }
     }
 
-    /** Replaces the lock of its writer. */
+    /** Replaces a lock that the caller holds. */
     public StoredObject replace(BackupId id, LockRecord lock) throws IOException {
         return store.replace(new BackupNames(id).lock(), codec.encode(lock));
     }

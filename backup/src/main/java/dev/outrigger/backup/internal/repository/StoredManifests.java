@@ -31,7 +31,6 @@ public final class StoredManifests {
     private final ManifestCodec codec;
     private final StoredLocks locks;
 
-    /** Creates a reader that verifies signatures with a signer. */
     public StoredManifests(ObjectStore store, ManifestSigner signer) {
         this.store = store;
         this.codec = signer.codec();
@@ -40,7 +39,7 @@ public final class StoredManifests {
 
     /** What is stored under the name of a backup's manifest. */
     public enum State {
-        /** Nothing: the backup was never decided. */
+        /** Nothing: the backup was neither committed nor aborted. */
         ABSENT,
         /** The manifest of a backup. */
         EXISTS,
@@ -48,7 +47,7 @@ public final class StoredManifests {
         UNREADABLE,
         /** The tombstone of a backup whose files are being removed. */
         DELETING,
-        /** A tombstone of which no file is left. */
+        /** The tombstone of a backup that has no files left. */
         GONE;
 
         public boolean mayExist() {
@@ -212,7 +211,7 @@ public final class StoredManifests {
         return false;
     }
 
-    /** Returns the id under which the last backup, running backup or tombstone with an id of a client is stored. */
+    /** Returns the stored id of the latest use of a client's id, whether that is a backup, a running backup or a tombstone. */
     public BackupId latest(BackupId clientId) throws IOException {
         List<Integer> uses = new ArrayList<>(List.of(1));
         store.forEach(

@@ -69,10 +69,10 @@ public record SublocationsWithBackups(List<Location> locations, boolean complete
 
     private enum Content {
         BACKUPS,
-        /** They belong to the location above. */
+        /** Pieces, which belong to the parent location. */
         PIECES,
         FEW_FILES,
-        /** Prefixes below them could come after any number of pages. */
+        /** A full page of unrelated files. Finding the prefixes below could take any number of pages. */
         MANY_FILES;
 
         static Content of(ObjectStore store) throws IOException {
@@ -102,7 +102,6 @@ public record SublocationsWithBackups(List<Location> locations, boolean complete
                 complete && other.complete);
     }
 
-    /** Writes the fields of the result. */
     public void write(JsonWriter json) {
         json.strings(
                         "locations_below",

@@ -10,12 +10,12 @@ import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.util.List;
 
-/** Tells a document that the store does not return from a store that returns nothing. Safe for use by many threads. */
+/** Distinguishes one unreadable file from a store that fails as a whole. Safe for use by many threads. */
 record UnreadableDocument(ObjectStore store, ObjectName name, int maxBytes) {
 
     private static final int MAX_LISTED = 100;
 
-    /** Its neighbours may be on the same bad sector. */
+    /** Several other files are tried, because the neighbours of the file may be on the same bad sector. */
     private static final int MAX_COMPARED = 5;
 
     /** Tells whether the document exists, and another read would fail like the last one. */

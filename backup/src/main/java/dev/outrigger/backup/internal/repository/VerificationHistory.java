@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tells whether a backup is sound, from the names of its stored results. Lists, retention, restores and the tool all take their answers
- * from here. Only {@link VerificationRecords#damagedTables} has to read the results.
+ * Tells whether a backup is good, from the names of its stored results. Lists, retention, restores and the tool all take their answers from here.
+ * Only {@link VerificationRecords#damagedTables} has to read the results.
  */
 public record VerificationHistory(List<VerificationRecordName> results) {
 

@@ -18,12 +18,10 @@ import java.util.Optional;
  */
 public record VerificationRecord(Instant verifiedAt, String node, VerificationResult result) {
 
-    /** The maximum length of a stored result. */
     static final int MAX_BYTES = 1024 * 1024;
 
     static final int MAX_FINDINGS = 100;
 
-    /** Writes the fields of this record. */
     public void write(JsonWriter json) {
         json.field("verified_at", verifiedAt).field("node", node);
         result.write(json, MAX_FINDINGS);
@@ -36,7 +34,7 @@ public record VerificationRecord(Instant verifiedAt, String node, VerificationRe
     /**
      * Decodes a stored result; empty if it is malformed.
      *
-     * @param id of the backup, which the document has only as clients know it
+     * @param id the stored id of the backup; the document has only the id that clients know
      */
     static Optional<VerificationRecord> decode(byte[] document, BackupId id) {
         try {

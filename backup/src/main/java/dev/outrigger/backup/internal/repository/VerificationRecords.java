@@ -95,7 +95,7 @@ public final class VerificationRecords {
         return damaged;
     }
 
-    /** Tells whether the stored results of a backup have some findings. They may have more, and another result would hide them. */
+    /** Tells whether the stored results of a backup already include these findings. They may include more, which a new result would hide. */
     public boolean cover(BackupId id, List<DamagedFile> findings) throws IOException {
         List<DamagedFile> unknown = new ArrayList<>(findings);
         for (VerificationRecordName name : of(id).results()) {

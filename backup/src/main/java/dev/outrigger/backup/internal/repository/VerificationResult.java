@@ -51,7 +51,7 @@ public record VerificationResult(
         return new VerificationResult(id, Optional.empty(), true, 0, 0, 1, List.of(finding));
     }
 
-    /** Returns this result as that of a check of lengths and hashes. */
+    /** Returns a copy that says that only lengths and hashes were checked. */
     public VerificationResult ofStoredBytes() {
         return new VerificationResult(id, token, false, fine, missing, corrupt, findings);
     }

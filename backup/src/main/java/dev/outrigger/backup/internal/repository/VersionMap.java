@@ -44,7 +44,6 @@ public final class VersionMap {
         return keys[slot] == FREE ? OptionalLong.empty() : OptionalLong.of(values[slot]);
     }
 
-    /** Sets the number for a version. */
     public synchronized void put(Key key, long value) {
         if (get(key).isEmpty()) {
             makeSpace();

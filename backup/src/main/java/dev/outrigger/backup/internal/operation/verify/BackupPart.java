@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * A part of a backup that can be verified by itself: a shard, or the metadata of a table.
  *
- * @param table a completed one
+ * @param table a table that the backup has completed
  * @param shard empty for the metadata
  */
 public record BackupPart(ManifestTable table, Optional<ManifestShard> shard) {

@@ -54,7 +54,7 @@ public final class BackupReader {
         this(repository, control, context.throttle(), context.parallelShards());
     }
 
-    /** Creates a verification without a node, with the settings that {@link BackupContext} describes. */
+    /** Creates a reader that needs no node. {@link BackupContext} describes the settings. */
     public BackupReader(BackupRepository repository, JobControl control, Throttle throttle, int parallelShards) {
         this.parallelShards = parallelShards;
         this.repository = repository;
@@ -77,7 +77,7 @@ public final class BackupReader {
         return run(id, Optional.empty());
     }
 
-    /** @param known if present, only lengths and hashes are checked, and not again those of these pieces */
+    /** @param known if present, only lengths and hashes are checked, and the pieces in this set are skipped */
     VerificationResult run(BackupId id, Optional<VerifiedPieces> known) throws IOException, RejectedRequestException {
         try {
             Manifest manifest = manifests.existing(id);
@@ -94,7 +94,7 @@ public final class BackupReader {
         return begun.equals(Optional.of(id));
     }
 
-    /** Throws if a backup does not exist. An unreadable manifest counts as one. */
+    /** Throws if a backup does not exist. A backup with an unreadable manifest counts as existing. */
     void requireExists(BackupId id) throws IOException, RejectedRequestException {
         try {
             manifests.existing(id);
@@ -104,7 +104,7 @@ public final class BackupReader {
     }
 
     /**
-     * Verifies some parts of a backup, and passes their content on if this node has the key. A damaged part costs only itself.
+     * Verifies some parts of a backup, and passes their content on if this node has the key. A damaged part does not stop the others.
      *
      * @return the damaged files, in the order of the parts
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup is deleted meanwhile
@@ -155,7 +155,7 @@ public final class BackupReader {
         return damaged;
     }
 
-    /** @param allPieces false if the job skips those that it has read for another backup */
+    /** @param allPieces false if the job skips the pieces that it has already read for another backup */
     private BackupReader prefetching(List<BackupPart> parts, boolean allPieces) {
         List<Prefetch.Item> items = parts.stream()
                 .map(part -> new Prefetch.Item(
@@ -166,7 +166,9 @@ public final class BackupReader {
                 new Prefetch(items, throttle).at(repository, control), control, throttle, parallelShards);
     }
 
-    /** Asks for all files at once, so that a failure names all that are archived. If the store fails for a file, each part asks for itself. */
+    /**
+     * Looks up all files at once, so that one error names all archived files. If one cannot be read, returns none, and each part is looked up alone.
+     */
     private Map<ObjectName, Optional<StoredObject>> lookUp(List<BackupPart> parts) throws IOException {
         List<BackupFile> all = parts.stream().map(BackupPart::file).toList();
         try {

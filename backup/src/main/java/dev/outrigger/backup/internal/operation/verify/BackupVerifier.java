@@ -62,13 +62,13 @@ public final class BackupVerifier {
      * A verified backup.
      *
      * @param newDamage whether the backup is damaged and no earlier verification has found that
-     * @param stored whether the result is stored beside the backup, and those of the others too; false if the location cannot be written
+     * @param stored whether this result and those in {@code others} are stored at the location; false if the location cannot be written
      * @param others the results of other backups that have the same damaged pieces, unless that was known
      */
     public record Verified(
             VerificationResult result, boolean newDamage, boolean stored, List<VerificationResult> others) {}
 
-    /** Reads the manifest of the backup that the job will verify, so that its progress has a total. Without an answer there is none. */
+    /** Reads the manifest to report the size of the job. If the store does not answer, the job's progress has no total. */
     public void announceTotal(BackupId id) throws InterruptedIOException {
         try {
             control.throwIfStopped();
@@ -88,14 +88,14 @@ public final class BackupVerifier {
     }
 
     /**
-     * Verifies one backup. Succeeds if the result cannot be stored.
+     * Verifies one backup. Succeeds even if the result cannot be stored.
      *
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, or is deleted meanwhile
      * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails while the backup is read; there is no result then
      */
     public Verified verify(BackupId id) throws IOException, RejectedRequestException {
-        // To find the earlier results reads the names of a whole directory, which can have thousands of tombstones.
+        // Checked first, because listing the results reads a whole directory, which can have thousands of tombstones.
         verification.requireExists(id);
         VerificationHistory earlier = repository.verifications().of(id);
         return record(verification.run(id), earlier);
@@ -112,7 +112,7 @@ public final class BackupVerifier {
         return record(verification.run(id, Optional.of(known)), earlier);
     }
 
-    /** Tells whether the last phase of the job's progress is that of a backup. */
+    /** Tells whether the latest phase that the job has reported is the verification of this backup. */
     boolean hasBegun(BackupId id) {
         return verification.hasBegun(id);
     }
@@ -248,7 +248,7 @@ public final class BackupVerifier {
             // A node that cannot read the manifest has read no other file.
             case UNREADABLE -> earlier == Outcome.UNREADABLE;
             case VERIFIED_STORED -> earlier != Outcome.VERIFIED && earlier != Outcome.VERIFIED_BY_RESTORE;
-            // To read a backup proves less than to restore it.
+            // Reading a backup shows less than a test restore does.
             case VERIFIED -> earlier != Outcome.VERIFIED_BY_RESTORE;
             case VERIFIED_BY_RESTORE -> true;
             // A backup in doubt may still be the last verified copy, which retention must keep.

@@ -32,7 +32,7 @@ final class DigestTable implements Closeable {
     private byte[] memory = new byte[PAGE_BYTES];
     private @Nullable FileChannel file;
 
-    /** @param directory for the file; need not exist */
+    /** @param directory where the temporary file is created; need not exist */
     DigestTable(Path directory) {
         this.directory = directory;
     }
@@ -61,7 +61,7 @@ final class DigestTable implements Closeable {
         return Integer.toUnsignedLong(firstBits) >>> (Integer.SIZE - count);
     }
 
-    /** Begins with the last page, so that each is read before its place is overwritten. */
+    /** Splits each page in two. Begins with the last page, so that each page is read before it is overwritten. */
     private void split() throws IOException {
         long pages = 1L << bits;
         if (2 * pages * PAGE_BYTES <= MAX_BYTES_IN_MEMORY) {

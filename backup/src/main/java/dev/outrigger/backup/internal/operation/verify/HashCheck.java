@@ -36,7 +36,7 @@ final class HashCheck {
     /**
      * Returns why a part of a backup is damaged, if it is.
      *
-     * @param known the pieces that need not be read; receives those of an intact shard
+     * @param known the pieces that need not be read; the pieces of the shard are added if it is intact
      */
     Optional<Damage> findDamage(BackupPart part, Optional<VerifiedPieces> known)
             throws IOException, InterruptedException {

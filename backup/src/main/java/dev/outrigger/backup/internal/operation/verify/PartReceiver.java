@@ -7,7 +7,7 @@ import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Receives what a {@link BackupReader} reads. Called by several threads, by one for each part. An exception ends the verification. */
+/** Receives what a {@link BackupReader} reads. Several threads call it, but only one for each part. An exception ends the verification. */
 public interface PartReceiver {
 
     /** Discards all content, and ends the verification at the first failure of the store. */
@@ -24,7 +24,7 @@ public interface PartReceiver {
     /** Called when a part has been found intact or damaged. */
     default void ended(BackupPart part, Optional<DamagedFile> damage) throws IOException {}
 
-    /** Called instead if the store has not returned the part. The verification continues if this returns. */
+    /** Called instead of {@link #ended} if the store has not returned the part. The verification continues unless this method throws. */
     default void unread(BackupPart part, StoreException failure) throws IOException {
         throw failure;
     }

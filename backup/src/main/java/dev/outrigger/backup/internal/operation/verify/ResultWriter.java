@@ -36,9 +36,9 @@ import java.util.stream.Collectors;
  *   mark the series ──► find the backups that are affected ──► store their results ──► store the finder's own result
  * </pre>
  *
- * <p>The mark comes first, and ends the series. A backup that is running may have used the piece, and is not found here; so in a marked series
- * retention counts only on verified backups. The own result comes last: after a crash the damage is new again, and all is repeated. Used by
- * one thread, for one finding.
+ * <p>The damage marker comes first, and ends the series. The search misses a running backup that has used the piece, so in a marked series retention
+ * relies only on verified backups. The result of the backup in which the damage was found comes last. After a crash the damage therefore counts as
+ * new, and all steps are repeated. Used by one thread, for one finding.
  */
 public final class ResultWriter {
 
@@ -58,14 +58,14 @@ public final class ResultWriter {
         this.control = control;
     }
 
-    /** Returns false if the location has not taken the mark or a result. */
+    /** Returns false if the damage marker or a result could not be written. */
     boolean storedAll() {
         return storedAll;
     }
 
     /**
-     * Records damage that a running backup has met in its series. That backup then begins again in a new series. Does nothing if no backup
-     * that exists is affected, or the series has its mark.
+     * Records damage that a running backup has met in its series. That backup then begins again in a new series. Does nothing if no backup that
+     * exists is affected, or the series already has a damage marker.
      *
      * <p>Here the search comes before the mark, since the base may merely have been deleted.
      *
@@ -105,8 +105,8 @@ public final class ResultWriter {
      *
      * @param reading present if the pieces of a damaged shard may be read
      * @param searched the damaged pieces for which this job has stored all results; receives further ones
-     * @return those results, and that of the damaged backup itself, which is not stored; none that was known
-     * @throws IOException if the store fails for the moment. The own result must not be stored then, or nobody would try again
+     * @return the results of all affected backups whose damage was not yet recorded. That of {@code backup} is returned, but not stored
+     * @throws IOException if the store fails temporarily. The caller must not store {@code own} then, or nobody would try again
      */
     List<VerificationResult> share(
             Manifest backup, VerificationResult own, Optional<TransferControl> reading, Set<PieceName> searched)
@@ -161,7 +161,7 @@ public final class ResultWriter {
         }
     }
 
-    /** Stores a result, and then removes those that it replaces. Succeeds if the location cannot be written. */
+    /** Stores a result, and then removes those that it replaces. Succeeds even if the location cannot be written. */
     void store(VerificationResult result, Outcome outcome, List<VerificationRecordName> replaced)
             throws InterruptedIOException {
         try {
@@ -183,7 +183,7 @@ public final class ResultWriter {
 
     void logDamage(VerificationResult result) {
         if (result.outcome() == Outcome.UNREADABLE) {
-            // The backup may be intact, and only the key wrong. The finding tells, and has the remedy.
+            // The backup may be intact, and only the key wrong. The finding has the cause and the remedy.
             report(Sentences.join(
                     "Backup " + result.id() + " cannot be verified, and is listed as corrupt",
                     result.findings().stream().map(DamagedFile::reason).collect(Collectors.joining(" "))));
@@ -193,7 +193,7 @@ public final class ResultWriter {
         logFiles(result);
     }
 
-    /** Leaves the remedy to the restore that has met the damage, and reports it too. */
+    /** Logs damage that a restore has found. The remedy goes only to the job's log, because the restore reports it too. */
     void logDamageOfRestore(VerificationResult result) {
         control.log(describeDamage(result, repository.location()));
         logFiles(result);
@@ -231,7 +231,7 @@ public final class ResultWriter {
         LOG.warn("{}", damage);
     }
 
-    /** Throws a failure that may pass. */
+    /** Logs a permanent failure or a full store, and rethrows any other failure. */
     private void reportRefusal(VerificationResult result, StoreException e) throws StoreException {
         if (!e.isPermanent() && !(e instanceof StoreFullException)) {
             throw e;

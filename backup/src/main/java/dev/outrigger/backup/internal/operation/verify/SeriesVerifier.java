@@ -22,9 +22,9 @@ import java.util.Set;
  *   list the results of all ──► read the newest in full ──► for each other: check its lists, hash the pieces not yet read
  * </pre>
  *
- * <p>A hashed backup may rest on a piece that was read hours ago. Its result therefore replaces only results that were
- * listed before the first piece was read. From the first sign of damage on, each backup is read in full, because only a
- * new reading can tell that damage is gone. Used by one thread, for one attempt at a job.
+ * <p>A backup that is only hashed may depend on a piece that was read hours ago. Its result therefore replaces only results that were listed before
+ * the first piece was read. From the first sign of damage on, each backup is read in full, because only a new reading can tell that damage is gone.
+ * Used by one thread, for one attempt at a job.
  */
 final class SeriesVerifier implements AutoCloseable {
 
@@ -65,7 +65,7 @@ final class SeriesVerifier implements AutoCloseable {
         this.read = new VerifiedPieces(context.pieces().spoolDirectory(), control);
     }
 
-    /** Tells whether the next backup must be the newest that is left. It stays so if that one is deleted, or cannot be read. */
+    /** Tells whether the newest remaining backup must be verified next. Stays true if that backup is deleted, or cannot be read. */
     boolean wantsNewest() {
         return needsFullReading && !damaged;
     }
@@ -96,7 +96,7 @@ final class SeriesVerifier implements AutoCloseable {
         return verified;
     }
 
-    /** Asks for the mark before each backup, since another node may have found damage meanwhile. */
+    /** Tells whether verified pieces may be skipped. Looks for the damage marker each time, since another node may have found damage meanwhile. */
     private boolean mayShare() throws IOException {
         try {
             if (!damaged && repository.pieces().isDamaged(series)) {
@@ -117,7 +117,7 @@ final class SeriesVerifier implements AutoCloseable {
         }
     }
 
-    /** Whatever is not remembered is hashed again. */
+    /** Remembers the pieces of the backup that was read in full. If that fails, they are hashed again for the next backup. */
     private void rememberPassed() throws IOException {
         if (passed.isEmpty()) {
             return;

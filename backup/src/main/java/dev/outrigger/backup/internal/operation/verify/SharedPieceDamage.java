@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /** Finds the backups of a series that its damage affects. Changes nothing. Used by one thread, once. */
 final class SharedPieceDamage {
 
-    /** Bounds the memory. A backup that has none of so many damaged pieces is left to its own verification. */
+    /** Limits the memory for damaged pieces. If a backup uses only damaged pieces beyond this limit, its own verification must find them. */
     static final int MAX_PIECES = 10_000;
 
     private final BackupRepository repository;
@@ -65,7 +65,7 @@ final class SharedPieceDamage {
         return byPiece.keySet();
     }
 
-    /** Adds all lists and pieces that are missing. What has removed one file has mostly removed others, and a job stops at the first. */
+    /** Also searches for missing piece lists and pieces. If one file is gone, others usually are too, and a job stops at the first one. */
     void addMissing() throws IOException {
         try {
             listing = Optional.of(series.checkByListing());
@@ -106,7 +106,7 @@ final class SharedPieceDamage {
         }
     }
 
-    /** Returns a result for each affected backup, unless its stored results have that damage. */
+    /** Returns a result for each affected backup, unless its stored results already report that damage. */
     List<VerificationResult> unrecorded(WriterName writer, JobControl control) throws IOException {
         List<VerificationResult> results = new ArrayList<>();
         if (listing.isEmpty() && byPiece.isEmpty()) {

@@ -14,8 +14,8 @@ import java.util.BitSet;
 import java.util.UUID;
 
 /**
- * The pieces of one series that a job has read and found intact. A piece is known by its name together with the length
- * and hash that it was compared with, so a list that expects other content gains nothing.
+ * The pieces of one series that a job has read and found intact. A piece is known by its name together with the length and hash that it was compared
+ * with, so it is read again for a piece list that expects other content.
  *
  * <p>The memory does not depend on the number of pieces. If the state directory cannot hold them, all are forgotten,
  * which costs only further reads. Safe for use by many threads.
@@ -24,7 +24,7 @@ final class VerifiedPieces implements AutoCloseable {
 
     private final JobControl control;
 
-    /** Lists are untrusted input. Without this, one could be made to fill a single page of the table. */
+    /** Piece lists are untrusted input. Without a salt, a crafted list could put all its pieces on one page of the hash table. */
     private final String salt = UUID.randomUUID().toString();
 
     // All guarded by this. The table has, for each piece, the number of the last reading that has claimed it.

@@ -103,8 +103,8 @@ public final class VerifyAll {
     }
 
     /**
-     * Verifies the backups that exist at the start. Begins with the backup whose last verification is the oldest, or with the
-     * newest of its series: if each verification is interrupted, every backup has its turn all the same.
+     * Verifies the backups that exist at the start. Begins with the backup whose last verification is the oldest, or with the newest of its series.
+     * So every backup gets its turn, even if each job is interrupted.
      *
      * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails. As long as it answers a listing, the other backups are verified first
@@ -114,8 +114,8 @@ public final class VerifyAll {
     }
 
     /**
-     * Continues to verify the backups after earlier attempts, and takes over the results of the time between two
-     * instants. Otherwise a job that waits for one file would read the whole location every few minutes.
+     * Continues to verify the backups after earlier attempts, and reuses the results that were stored between {@code from} and {@code until}.
+     * Otherwise a job that waits for one file would read the whole location every few minutes.
      */
     public Result resume(Instant from, Instant until) throws IOException {
         Map<BackupId, VerificationRecordName> valid = new HashMap<>();
@@ -154,12 +154,14 @@ public final class VerifyAll {
         List<Backup> done = new ArrayList<>();
         for (Backup backup : group) {
             VerificationRecordName name = recent.get(backup.id());
-            // It has become the newest after it was hashed, or a node without the key has verified it.
+            // The newest backup must be read in full. It may have been only hashed, because it was not yet the newest
+            // or because the verifying node had no key.
             if (name == null
                     || (backup.equals(newest) && !backup.lacksKey() && name.outcome() == Outcome.VERIFIED_STORED)) {
                 continue;
             }
-            // A result without a good file may be from the finder of a shared piece, which has read nothing else.
+            // A result with no good file may come from the search for a damaged shared piece, which reads no other
+            // file.
             Optional<VerificationResult> stored = repository
                     .verifications()
                     .read(name)
@@ -221,9 +223,7 @@ public final class VerifyAll {
             add(backup, verified);
             listener.accept(verified);
         } catch (RejectedRequestException e) {
-            control.log("Backup " + id
-                    + " is skipped, since it was deleted or aborted."); // A tombstone, or deleted since the
-            // verification started.
+            control.log("Backup " + id + " is skipped, since it was deleted or aborted.");
             if (!verifier.hasBegun(id)) {
                 totalBytes -= backup.rawBytes();
                 totalShards -= backup.shards();

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** What a {@link VerifyAll} must know of the manifests before it begins. It keeps no manifest, since all together may not fit into memory. */
 final class VerifyAllPlan {
 
-    /** By the writer's sequence numbers, which depend on no clock. */
+    /** Orders by the writer's sequence numbers, which depend on no clock. */
     static final Comparator<Backup> OLDEST_FIRST =
             Comparator.comparingLong(Backup::sequence).thenComparing(Backup::id);
 

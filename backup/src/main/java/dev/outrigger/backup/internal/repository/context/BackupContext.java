@@ -23,9 +23,9 @@ import java.util.random.RandomGenerator;
  * @param source the tables to back up
  * @param parallelShards how many shards are written or verified at once; 0 if the thread of the job does it, which nobody may interrupt
  *     then
- * @param compression of the archives; its workers are used only for tables with one shard
- * @param clock the timestamps of tombstones; decides nothing
- * @param ticker spaces the writes of a lock
+ * @param compression how archives are compressed; its workers are used only for tables with one shard
+ * @param clock gives the timestamps of tombstones; no decision depends on it
+ * @param ticker measures the time between the writes of a lock
  * @param random makes names that nobody else uses; safe for use by many threads
  * @param pieces how incremental backups are made
  * @param names returns the names that the checks and routes of the library have in the sidecar

@@ -15,7 +15,7 @@ public interface BackupOwnership {
     enum Standing {
         /** The present data has made or adopted it. It counts, and it expires. */
         OWN,
-        /** A dismissal has adopted it. It expires, but displaces no own backup, since a copy of the node may have made it. */
+        /** It was adopted when the notice was dismissed. It expires, but displaces no own backup, since a copy of the node may have made it. */
         DISMISSED,
         /** It is from before the replacement notice that shows now. It stays, since another node may rely on it too. */
         FROZEN,

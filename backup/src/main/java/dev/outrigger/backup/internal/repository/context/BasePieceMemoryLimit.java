@@ -4,12 +4,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how many pieces of their bases the running shards of a job have in memory together. A shard takes all that it needs at once, so
- * two shards never wait for each other. Safe for use by many threads.
+ * Limits the total number of base pieces that the running shards of a job index in memory. A shard takes all that it needs at once, so two shards
+ * never wait for each other. Safe for use by many threads.
  */
 public final class BasePieceMemoryLimit {
 
-    /** 8 MiB of memory, and up to 4 TB of data. */
+    /** This many pieces need 8 MiB of memory, and stand for up to 4 TB of data. */
     static final int MAX_BASE_PIECES = 1 << 20;
 
     /** The longest wait without a check for cancellation. */
@@ -27,13 +27,13 @@ public final class BasePieceMemoryLimit {
         this.free = new Semaphore(maxPieces, true);
     }
 
-    /** Returns the number of pieces at which a base is cut. */
+    /** Returns how many pieces of one base can be reused at most. */
     public int maxPieces() {
         return maxPieces;
     }
 
     /**
-     * Waits until so many pieces are free, and takes them.
+     * Waits until the limit has room for this many pieces, and reserves it.
      *
      * @param pieces at most {@link #maxPieces}
      * @param shard names the shard in the job's log
@@ -50,7 +50,6 @@ public final class BasePieceMemoryLimit {
         } while (!free.tryAcquire(pieces, WAIT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
-    /** Gives back what was taken. */
     public void release(int pieces) {
         free.release(pieces);
     }

@@ -27,7 +27,7 @@ public final class CurrentJob {
     public static void throwIfStopped() {
         JobControl control = CONTROL.get();
         if (control == null) {
-            CONTROL.remove(); // The look has created an entry.
+            CONTROL.remove(); // get() has created an entry.
         } else {
             control.throwIfStopped();
         }

@@ -12,7 +12,7 @@ public interface JobControl {
     /** Announces the size of the whole job, in all its phases, as soon as it is known. */
     default void total(long bytes, int shards) {}
 
-    /** Begins a phase of the job: its name in a few words, and its size. All that earlier phases have left counts as done. */
+    /** Begins a phase of the job, with a short name and a size. Work that remains from earlier phases counts as done. */
     default void phase(String name, long bytes, int shards) {}
 
     /** Gives the current phase another name and more work. What remains of it does not count as done. */
@@ -43,18 +43,18 @@ public interface JobControl {
     /** Announces that the job does not wait for its store any more. Does not throw. */
     default void resumed() {}
 
-    /** Returns what repeats the requests of the job during an outage. */
+    /** Returns the retry policy for the job's requests during an outage. */
     default Retries retries() {
         return Retries.NONE;
     }
 
-    /** Returns what knows whether the job only waits. */
+    /** Returns the tracker that tells whether the job is only waiting for its store. */
     default StoreWaitTracker watch() {
         return StoreWaitTracker.NONE;
     }
 
     /**
-     * Waits while another job of this type works, which has begun while this one waited for its store. Called before each transfer.
+     * Waits while another job of this type holds the {@link TransferSlot}, which it took while this job was stalled. Called before each transfer.
      *
      * @throws JobStoppedException if the job must stop
      */

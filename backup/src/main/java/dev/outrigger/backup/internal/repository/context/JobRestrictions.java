@@ -14,9 +14,9 @@ public final class JobRestrictions {
     private volatile boolean waitsForRestore;
 
     /**
-     * The safeguards that apply.
+     * The restrictions that apply.
      *
-     * @param clearRefusal why no backup is written in clear, with the remedy
+     * @param clearRefusal why unencrypted backups are refused, with the remedy
      * @param pause whether the node behaves as if backups were paused
      * @param retentionStop why no retention rule deletes, as a clause that can follow "while"
      * @param inEffect empty until the sidecar starts

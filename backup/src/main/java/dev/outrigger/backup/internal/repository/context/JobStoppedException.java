@@ -19,13 +19,11 @@ public final class JobStoppedException extends CancellationException {
 
     private final Reason reason;
 
-    /** Creates an exception with the reason. */
     public JobStoppedException(Reason reason) {
         super("the job was stopped: " + reason);
         this.reason = reason;
     }
 
-    /** Returns why the job stops. */
     public Reason reason() {
         return reason;
     }

@@ -6,25 +6,25 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Knows how long the jobs of a process repeat failed requests in place, and for which requests that time is used up. So an outage gets the
- * time once, and not once for each attempt, job and file. Safe for use by many threads.
+ * Limits how long the jobs of a process retry failed requests, and remembers which requests have used up that time. So the limit applies once for
+ * each outage, and not once for each attempt, job and file. Safe for use by many threads.
  */
 public final class OutageTracker {
 
     /** After this time a job ends its attempt, and waits without a thread. */
     public static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
-    /** What the tool gives a file that fails alone. It records no damage, and somebody waits for its result. */
+    /** How long the tool retries one failing file while the store works. Short, because the tool records no damage, and a person waits for it. */
     static final Duration MAX_FILE_FAULT_IN_TOOL = Duration.ofSeconds(30);
 
-    /** Subjects can be files, which may be deleted before they are ever read. */
+    /** Limits the remembered failures. A failing file may be deleted before a read succeeds, and its entry would then stay for ever. */
     private static final int MAX_SUBJECTS = 10_000;
 
     private final Ticker ticker;
     private final Duration limit;
     private final Duration fileLimit;
 
-    /** What has failed for the whole time, and has not succeeded since. */
+    /** The requests that have failed until the time limit, and have not succeeded since. */
     private final Set<Subject> lasting = ConcurrentHashMap.newKeySet();
 
     /**
@@ -35,8 +35,8 @@ public final class OutageTracker {
     record Subject(Location location, String kind) {}
 
     /**
-     * Creates the outages of a node. A file that fails alone gets the whole time too: an outage may spare a part of the store, or what a
-     * cache has.
+     * Creates the tracker of a node. A single failing file is also retried for the whole limit, because an outage may spare a part of the store, or
+     * the files in a cache.
      *
      * @param limit how long requests are repeated; zero if they are not
      */
@@ -50,7 +50,7 @@ public final class OutageTracker {
         this.fileLimit = fileLimit;
     }
 
-    /** Returns the outages of the backup tool. */
+    /** Returns a tracker with the limits of the backup tool. */
     public static OutageTracker ofTool(Ticker ticker) {
         return new OutageTracker(ticker, MAX_DURATION, MAX_FILE_FAULT_IN_TOOL);
     }
@@ -68,7 +68,7 @@ public final class OutageTracker {
         return limit;
     }
 
-    /** Returns how long the first file that fails alone may take to recover. Others get no time after it, since there may be thousands. */
+    /** Returns how long the first file that fails alone is retried. The job does not wait for further ones, since there may be thousands. */
     Duration fileLimit() {
         return fileLimit;
     }

@@ -18,9 +18,7 @@ public final class RejectedRequestException extends Exception implements Expecte
 
     /** Why a request is rejected. */
     public enum Reason {
-        /** The request is malformed. */
         MALFORMED,
-        /** The location is not allowed. */
         NOT_ALLOWED,
         /** Something that the request needs does not exist. */
         NOT_FOUND,
@@ -30,7 +28,6 @@ public final class RejectedRequestException extends Exception implements Expecte
         UNUSABLE,
         /** The store lacks a capability that the request needs. */
         UNSUPPORTED,
-        /** There is not enough space. */
         NO_SPACE
     }
 
@@ -39,7 +36,6 @@ public final class RejectedRequestException extends Exception implements Expecte
     private final Reason reason;
     private final Diagnosis diagnosis;
 
-    /** Creates an exception with the reason, and a message for clients. */
     public RejectedRequestException(Reason reason, String message) {
         this(reason, new Diagnosis(message, ""));
     }
@@ -54,7 +50,7 @@ public final class RejectedRequestException extends Exception implements Expecte
     /**
      * Returns the rejection of an id that no backup at the location has.
      *
-     * @param stored what has the name of its manifest. A tombstone tells what has happened
+     * @param stored what is stored under the name of the manifest. A tombstone tells what has happened
      */
     public static RejectedRequestException noBackup(BackupId id, Optional<Manifest> stored) {
         if (stored.isPresent() && !stored.get().status().isBackup()) {
@@ -97,7 +93,6 @@ public final class RejectedRequestException extends Exception implements Expecte
                         + (names.size() > MAX_TABLES_SHOWN ? " and more." : "."));
     }
 
-    /** Returns why the request is rejected. */
     public Reason reason() {
         return reason;
     }

@@ -11,11 +11,11 @@ import dev.outrigger.text.Bounds;
  *
  * @param product the name of the product whose backups are accepted
  * @param target puts restored tables in place
- * @param testRestoreThrottle takes its place in a test restore
+ * @param testRestoreThrottle replaces {@code throttle} in a test restore
  * @param parallelShards how many shards are fetched at once; 1 or more
  * @param damageListener receives the damage that a restore finds
- * @param priority has test restores give way to restores
- * @param knownFiles those of the node's backups; a restore drops what they say about its table
+ * @param priority stops test restores while a restore runs
+ * @param knownFiles the immutable files that the node's backups have read; a restore removes the entries of its table
  */
 public record RestoreContext(
         String product,
@@ -33,7 +33,7 @@ public record RestoreContext(
         Bounds.requireAtLeast(1, "parallel shards", parallelShards);
     }
 
-    /** Creates the settings of a node whose test restores have the throttle of its restores, and that knows no file. */
+    /** Creates settings with one throttle for restores and test restores, and without known files. */
     public RestoreContext(
             String product,
             RestoreTarget target,
@@ -58,9 +58,9 @@ public record RestoreContext(
     /**
      * Checks that a restore can stage so many bytes. If not, first waits for stopped test restores to remove their files.
      *
-     * @param largestTable the part of them that belongs to the largest table
+     * @param largestTable how many of the needed bytes belong to the largest table
      * @throws RejectedRequestException with {@code NO_SPACE} if there is not enough space
-     * @throws Exception if the host does not know it
+     * @throws Exception if the host cannot tell the free space
      */
     public void requireSpace(long needed, long largestTable) throws Exception {
         long usable = target.usableBytes();

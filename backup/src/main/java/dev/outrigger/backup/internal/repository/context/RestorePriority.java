@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has test restores give way to restores on this node. A test restore stops and removes its files as soon as a restore is requested or downloads a
- * table. Safe for use by many threads.
+ * Gives restores priority over test restores on this node. A test restore stops and removes its files as soon as a restore is requested or downloads
+ * a table. Safe for use by many threads.
  */
 public final class RestorePriority {
 
-    /** To remove a large table takes some seconds. A host that is opening one can take longer, and cannot be interrupted. */
+    /** Removing a large table takes some seconds. A host that is opening one can take longer, and cannot be interrupted. */
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final List<StoreWaitTracker> restores = new ArrayList<>(); // guarded by this

@@ -35,7 +35,7 @@ public final class Retries {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
-    /** How often a file that gets no time must fail alone. The first failure may have been the last moment of an outage. */
+    /** How often a file must fail alone if the job does not wait for it. The first failure may have been the last moment of an outage. */
     private static final int FAILURES_ALONE = 2;
 
     /** How often a waiting thread asks whether the job must stop. */
@@ -49,7 +49,7 @@ public final class Retries {
     private volatile boolean ended;
     private volatile boolean knowsBadFile;
 
-    /** Whether the job may go on, but not wait. */
+    /** Whether a limit of {@link #onlyWithin} is exceeded. The job may then continue, but must not wait. */
     private volatile boolean isAtLimit;
 
     /** Is read without the lock, which is held while the job's log is written. */
@@ -108,7 +108,7 @@ public final class Retries {
         return isWaiting;
     }
 
-    /** Returns when the outage has begun. */
+    /** Registers a waiting request, and returns when the outage began. */
     private synchronized long join(StoreException failure, long now) {
         if (waiting == 0) {
             isWaiting = true;
@@ -121,7 +121,7 @@ public final class Retries {
         return outageBegan.getAsLong();
     }
 
-    /** A success ends the outage for requests that fail later. On a poor link, some request is always waiting. */
+    /** Unregisters a waiting request. After a success, later failures count as a new outage, since on a poor link some request always waits. */
     private synchronized void leave(boolean succeeded) {
         waiting--;
         if (succeeded || waiting == 0) {
@@ -177,7 +177,7 @@ public final class Retries {
             this.holds = holds;
         }
 
-        /** The answer may take long. Meanwhile the other threads go on, and notice a cancellation. */
+        /** Evaluates the condition if it is due. That may take long, so other threads do not wait for it, and can still notice a cancellation. */
         private boolean holds() {
             OptionalLong last = heldAt;
             if ((last.isPresent() && ticker.nanoTime() - last.getAsLong() < intervalNanos)
@@ -244,7 +244,7 @@ public final class Retries {
             if (hasTime && pause(failure)) {
                 return true;
             }
-            if (ended && !isAtLimit) { // The file has not had its time, and gets it in the next attempt.
+            if (ended && !isAtLimit) { // The retries ended early, so the next attempt waits for this file.
                 return false;
             }
             if (failuresAlone < FAILURES_ALONE) {
@@ -252,7 +252,7 @@ public final class Retries {
             }
             knowsBadFile = true;
             hasFailedAlone = true;
-            if (!isAtLimit) { // Otherwise the file has not had its time, and a verification must still give it.
+            if (!isAtLimit) { // At the limit the job has not waited for the file, so a verification still must.
                 outages.failedForGood(subject, true);
             }
             return false;

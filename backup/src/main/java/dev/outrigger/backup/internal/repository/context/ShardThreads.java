@@ -38,7 +38,7 @@ public final class ShardThreads {
         /** Returns when all calls have ended. */
         void runAll(List<? extends FutureTask<?>> calls);
 
-        /** Lets work that throws nothing run beside the caller. */
+        /** Starts work that may run concurrently with the caller. The work must not throw. */
         default void start(Runnable work) {
             work.run();
         }

@@ -22,28 +22,27 @@ public final class SnapshotSpaceLimit {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** Backups that wait for their stores may hold this part of the free space together: a tenth. */
+    /** Backups that wait for their stores may together hold the free space divided by this number. */
     static final int MAX_PART = 10;
 
-    /** No size is known in advance. A further snapshot fits if one as large as all others would take at most this part of the free space. */
+    /** The size of a snapshot is unknown in advance. Another one fits if the others hold at most the free space divided by this number. */
     static final int FURTHER_PART = 2;
 
-    /** A backup's own tables overlap only to save time. So they may take just this part of the space that the next snapshot may need. */
+    /** A backup overlaps its tables only to save time, so it does so only while they hold at most the free space divided by this number. */
     static final int OVERLAP_PART = 100;
 
-    /** To measure a snapshot can mean to look at each of its files. */
+    /** The time between two measurements. Measuring a snapshot can mean looking at each of its files. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final Callable<Long> usableBytes;
     private final Ticker ticker;
 
-    /** Those that have opened a snapshot, and are not closed. Guarded by this. */
+    /** The shares of the backups that have opened a snapshot, and have not left yet. Guarded by this. */
     private final Set<Share> shares = new LinkedHashSet<>();
 
-    /** Whether a number of snapshots have left room at some time. */
+    /** One measurement: how many snapshots were open, when, and whether they left room for another. */
     private record Look(int snapshots, long nanoTime, boolean hasRoom) {}
 
-    /** @param usableBytes returns the free space */
     public SnapshotSpaceLimit(Callable<Long> usableBytes, Ticker ticker) {
         this.usableBytes = usableBytes;
         this.ticker = ticker;
@@ -89,14 +88,14 @@ public final class SnapshotSpaceLimit {
 
         private final Runnable makeRoom;
 
-        /** With the lengths of their files. Guarded by itself, so that none is closed while it is measured. */
+        /** The open snapshots, each with the length of its files. Guarded by itself, so that none is closed while it is measured. */
         private final IdentityHashMap<TableSnapshot, Long> open = new IdentityHashMap<>();
 
         private volatile JobControl job = JobControl.NONE;
         private volatile boolean waitsForRoom;
         private volatile int count;
 
-        /** Counts for a while, since a backup can have thousands of tables. */
+        /** The last measurement. It is reused for a while, since a backup can have thousands of tables. */
         private Look lastLook = new Look(0, 0, true);
 
         private Share(Runnable makeRoom) {
@@ -186,7 +185,7 @@ public final class SnapshotSpaceLimit {
         /**
          * Counts an open snapshot.
          *
-         * @param bytes the length of its files, which counts unless the host knows better
+         * @param bytes the length of its files, which counts unless the snapshot reports its exclusive bytes
          */
         public void add(TableSnapshot snapshot, long bytes) {
             synchronized (open) {

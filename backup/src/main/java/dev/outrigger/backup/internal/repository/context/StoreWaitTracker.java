@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Knows whether one attempt at a job, or the checks of one request, only wait for a store. They are then <em>stalled</em>: they repeat a
- * failed request, or have open requests and have got nowhere for a while. A stalled job gives its slot to other jobs of its type.
+ * Knows whether one attempt at a job, or the checks of one request, only wait for a store. They are then <em>stalled</em>: they repeat a failed
+ * request, or have open requests and have made no progress for a while. A stalled job gives its slot to other jobs of its type.
  *
  * <p>Safe for use by many threads.
  */
@@ -22,10 +22,10 @@ public final class StoreWaitTracker {
     /** Short, since a store that is merely slow costs its job no work: the job only pauses while another one transfers. */
     public static final Duration MAX_SILENCE = Duration.ofSeconds(5);
 
-    /** Nobody announces that another job's store has become silent, or that a job must stop. */
+    /** Waiting jobs poll, because nothing notifies them when another job's store becomes silent, or when they must stop. */
     private static final long POLL_MILLIS = 50;
 
-    /** By thread, so that no code can open a store for a job without being watched. Set only during {@link #run}. */
+    /** Thread-local, so that no code can open a store for a job without being tracked. Set only during {@link #run}. */
     private static final ThreadLocal<StoreWaitTracker> CURRENT = new ThreadLocal<>();
 
     private final LongSupplier nanoTime;
@@ -40,14 +40,13 @@ public final class StoreWaitTracker {
     private volatile long activeAt;
     private volatile boolean ended;
 
-    /** Work that returns a result. */
     @FunctionalInterface
     public interface Call<T, E extends Exception> {
 
         T run() throws E;
     }
 
-    /** Creates a watch for work that shares no slot. */
+    /** Creates a tracker for work that shares no slot. */
     public StoreWaitTracker(LongSupplier nanoTime) {
         this(nanoTime, new TransferSlot(), () -> {});
     }
@@ -68,7 +67,7 @@ public final class StoreWaitTracker {
         this.scheduler = scheduler;
     }
 
-    /** Returns a watch for simulated work, whose {@link ShardThreads} start no thread themselves. */
+    /** Returns a tracker for simulated work, whose {@link ShardThreads} start no thread themselves. */
     public static StoreWaitTracker scheduledBy(ShardThreads.Scheduler scheduler) {
         return new StoreWaitTracker(() -> 0, new TransferSlot(), () -> {}, Optional.of(scheduler));
     }
@@ -77,17 +76,17 @@ public final class StoreWaitTracker {
         return scheduler;
     }
 
-    /** Returns the watch of the work that this thread does. */
+    /** Returns the tracker of the work that this thread does. */
     public static StoreWaitTracker current() {
         StoreWaitTracker current = CURRENT.get();
         if (current == null) {
-            CURRENT.remove(); // The look has created an entry.
+            CURRENT.remove(); // get() has created an entry.
             return NONE;
         }
         return current;
     }
 
-    /** Runs work on this thread. The stores that it opens report to this watch. */
+    /** Runs work on this thread. The stores that it opens report to this tracker. */
     public <T, E extends Exception> T run(Call<T, E> work) throws E {
         StoreWaitTracker outer = CURRENT.get();
         CURRENT.set(this);
@@ -107,7 +106,7 @@ public final class StoreWaitTracker {
         return counted(1, call);
     }
 
-    /** Runs work to which a {@link #call} has passed a part of its answer. */
+    /** Runs a callback within a {@link #call}, such as the visitor of a listing. Its time does not count as waiting for the store. */
     public <T, E extends Exception> T callBack(Call<T, E> work) throws E {
         return counted(-1, work);
     }
@@ -126,7 +125,7 @@ public final class StoreWaitTracker {
         }
     }
 
-    /** Records that the work has got somewhere, also within a call. */
+    /** Records that the work has made progress, also within a call. */
     public void markActive() {
         boolean wasSilent = isSilentFor(MAX_SILENCE);
         activeAt = nanoTime.getAsLong();

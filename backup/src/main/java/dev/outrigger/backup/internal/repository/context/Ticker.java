@@ -9,7 +9,6 @@ public interface Ticker {
     /** Returns the nanoseconds since any fixed moment. */
     long nanoTime();
 
-    /** Waits until some nanoseconds have passed. */
     default void sleep(long nanos) throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(nanos);
     }

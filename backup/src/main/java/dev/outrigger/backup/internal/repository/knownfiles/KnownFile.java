@@ -5,8 +5,8 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One content of one file. Lists refer to this object, and other content gets another one. So no list can lend its lines to a checksum that
- * they do not have. Guarded by its {@link KnownLocation}.
+ * One version of a file's content. Piece lists refer to this object, and changed content gets a new object. So the lines of a list are never paired
+ * with the checksum of other content. Guarded by its {@link KnownLocation}.
  */
 final class KnownFile {
 
@@ -16,7 +16,7 @@ final class KnownFile {
     /** The CRC32C of the content. */
     final int checksum;
 
-    /** Of its first path in the last backup. It has several if the shard has hard links to it. */
+    /** The hash of the file's first path in the last backup. A file has several paths if the shard has hard links to it. */
     int pathHash;
 
     /** The {@linkplain BackupCounter number} of the shard's backup that has read the file last. */

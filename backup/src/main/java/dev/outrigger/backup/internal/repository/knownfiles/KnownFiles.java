@@ -19,7 +19,7 @@ public final class KnownFiles {
 
     private final Map<Place, KnownLocation> locations = new ConcurrentHashMap<>();
 
-    /** The oldest is first. Guarded by itself. */
+    /** The events that {@link #isFirst} has seen, oldest first. Guarded by itself. */
     private final Set<Event> events = new LinkedHashSet<>();
 
     /** The known tables that the host did not have when the last backup began. Guarded by this. */
@@ -61,8 +61,8 @@ public final class KnownFiles {
     }
 
     /**
-     * Has a table read once at all locations except the one at which a difference was found. They have no record of it, and would go on
-     * storing the old content.
+     * Makes the next backup at each other location read all files of a table in which a file has changed. Those locations have no change record, and
+     * would go on storing the old content.
      */
     public void doubtElsewhere(KnownLocation found, TableName table) {
         locations.values().stream().filter(location -> !location.equals(found)).forEach(other -> other.doubt(table));

@@ -40,7 +40,7 @@ public final class KnownLocation {
         return known != null && known.shards.containsKey(shard);
     }
 
-    /** Counts a backup of a table, and forgets the shards that have been in none for long. */
+    /** Counts a backup of a table, and forgets the shards that no recent backup has included. */
     public synchronized void beginTable(TableName table, BackupId backup) {
         KnownTable known = tables.get(table);
         if (known != null) {
@@ -66,8 +66,8 @@ public final class KnownLocation {
     }
 
     /**
-     * Chooses the files that a backup reads again, for all shards that were last written together with one. They are most likely together
-     * again. Shard by shard, the share of a small one would be no file at all until the last backup, which would then read everything.
+     * Chooses the files that a backup reads again, for all shards that were last written together with {@code first} and so most likely are again. If
+     * each shard were planned alone, a small one would read no file until its deadline, and then all files at once.
      */
     private void plan(KnownShard first, BackupId backup) {
         Optional<BackupId> last = first.backups.last();
@@ -94,7 +94,7 @@ public final class KnownLocation {
         return Set.copyOf(tables.keySet());
     }
 
-    /** A shard that is being written goes on with what it knew, and nobody finds that afterwards. */
+    /** Forgets a table. A shard that is being written keeps using its known files, but its updates are discarded. */
     synchronized void forget(TableName table) {
         tables.remove(table);
     }

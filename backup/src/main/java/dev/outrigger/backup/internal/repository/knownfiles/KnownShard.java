@@ -21,7 +21,7 @@ final class KnownShard {
     final int id;
     final Map<Key, KnownFile> files = new HashMap<>();
 
-    /** Counts those that have read or skipped all files of the shard. */
+    /** Counts the backups that have read or skipped all files of the shard. */
     final BackupCounter backups = new BackupCounter();
 
     /** The number of the table's last backup that had this shard. */
@@ -31,10 +31,10 @@ final class KnownShard {
     @Nullable
     BackupId plannedFor;
 
-    /** The one that was written or used last is at the end. */
+    /** The remembered piece lists. The one that was written or used last is at the end. */
     private final List<WrittenList> lists = new ArrayList<>();
 
-    /** An identity without the hash of the ends, since bit rot can strike there too. */
+    /** A file's identity without the hash of its first and last bytes, since bit rot can change those too. */
     record Key(long device, long inode, long bytes, long modifiedNanos) {
 
         static Key of(FileIdentity identity) {

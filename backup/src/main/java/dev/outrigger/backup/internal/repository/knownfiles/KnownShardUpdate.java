@@ -101,7 +101,8 @@ public final class KnownShardUpdate {
     public boolean read(FileIdentity identity, String path, int checksum, boolean wasAtRest, int firstLine) {
         synchronized (location) {
             KnownShard.Key key = KnownShard.Key.of(identity);
-            // With other ends and another name, it is a new file that has got a free inode, and whose time was set.
+            // If both the hash of the ends and the path differ, this is a new file with a reused inode and a copied
+            // time.
             Optional<KnownFile> known = Optional.ofNullable(shard.files.remove(key))
                     .filter(file -> file.endsHash == identity.endsHash() || file.pathHash == path.hashCode());
             Optional<KnownFile> changed = known.filter(file -> file.checksum != checksum);
@@ -153,7 +154,7 @@ public final class KnownShardUpdate {
             for (KnownFile file : shard.files.values()) {
                 if (!seen.contains(file)) {
                     file.isInDoubt = true;
-                    file.readIn = number; // Overdue, it would use up the share of each backup.
+                    file.readIn = number; // If it stayed overdue, it would use up each backup's share of rereads.
                 }
             }
             shard.backups.count(backup);

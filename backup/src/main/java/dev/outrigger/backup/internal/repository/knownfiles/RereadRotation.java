@@ -16,7 +16,7 @@ final class RereadRotation {
     /** Each known file is read in one of so many consecutive backups. */
     static final int BACKUPS = 30;
 
-    /** The small ones come first among equals, so that they do not wait behind a huge one. */
+    /** Orders by deadline and then by length, so that small files do not wait behind a huge one. */
     private static final Comparator<Unread> ORDER =
             Comparator.comparingInt(Unread::backupsLeft).thenComparingLong(unread -> unread.file().bytes);
 

@@ -16,10 +16,10 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class UnrecordedFileChanges {
 
-    /** Held while a record is written, so that no other thread takes it for written. */
+    /** Held while a change record is written, so that no other thread assumes that it is already stored. */
     private final ReentrantLock recording = new ReentrantLock();
 
-    /** The paths. Guarded by this. */
+    /** The paths of the changed files for each finding. Guarded by this. */
     private final Map<Finding, List<String>> unrecorded = new LinkedHashMap<>();
 
     /**

@@ -23,7 +23,6 @@ final class BasePieceCheck {
     private final AtomicBoolean hasReadReplaced = new AtomicBoolean();
     private final AtomicReference<@Nullable Damage> damage = new AtomicReference<>();
 
-    /** Creates the check for a backup that wants to reuse pieces. */
     BasePieceCheck(PieceStore store, BackupId backup) {
         this.store = store;
         this.backup = backup;
@@ -54,7 +53,7 @@ final class BasePieceCheck {
         return false;
     }
 
-    /** Another version is no damage by itself: all pieces have one after a copy of the location. So only the first such piece is read. */
+    /** Looks for damage. A changed version alone is none, since copying a location changes all versions. So only the first such piece is read. */
     private Optional<Damage> findDamage(Piece piece, Optional<ObjectStatus> found) throws IOException {
         Optional<Damage> visible = piece.findDamage(found.map(ObjectStatus::object));
         if (visible.isPresent() || found.orElseThrow().archived() || hasReadReplaced.getAndSet(true)) {

@@ -19,7 +19,7 @@ final class BasePieceIndex implements Closeable {
 
     private static final long OFFSET_MASK = 0xffff_ffffL;
 
-    /** The offset of one line in so many is kept. */
+    /** The number of lines between two offsets in {@code marks}. */
     private static final int LINES_PER_MARK = 32;
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -30,7 +30,7 @@ final class BasePieceIndex implements Closeable {
     /** The share of the limit that this base holds until it is closed. */
     private int taken;
 
-    /** Sorted. Each has the first 4 bytes of an id, and the offset of its line. */
+    /** One sorted entry for each piece: the first 4 bytes of its id, and the offset of its line. */
     private long[] index = new long[0];
 
     private long[] marks = new long[0];
@@ -93,7 +93,7 @@ final class BasePieceIndex implements Closeable {
         return Optional.empty();
     }
 
-    /** Returns the number of lines that can be used. It is less than the list has if the base was cut. */
+    /** Returns the number of usable lines. It is less than the list has if the list exceeds the memory limit. */
     int size() {
         return index.length;
     }

@@ -22,7 +22,7 @@ final class ListedPieces {
     /** Null until the first piece is needed. */
     private @Nullable Function<ObjectName, Optional<StoredObject>> lookup;
 
-    /** @param store that of the pieces */
+    /** @param store the store of {@code pieces/} */
     ListedPieces(ObjectStore store, PieceListing readable) {
         this.store = store;
         this.readable = readable;

@@ -18,13 +18,13 @@ final class PieceCutter implements TarSink {
 
     private static final int BLOCK_BYTES = 512;
 
-    /** An entry is large from this fraction of a piece. */
+    /** An entry is large if it has at least the maximum length of a piece divided by this number. */
     private static final int LARGE = 4;
 
-    /** Small entries fill this fraction of a piece on average. */
+    /** A piece of small entries has, on average, the maximum length divided by this number. */
     private static final int MEAN = 2;
 
-    /** A tar below this fraction of a piece is not worth three objects. */
+    /** A tar that is shorter than the maximum length of a piece divided by this number is not worth three objects. */
     private static final int TINY = 64;
 
     private final Receiver receiver;
@@ -42,7 +42,7 @@ final class PieceCutter implements TarSink {
         /** Ends the current piece, which is not empty. */
         void cut() throws IOException;
 
-        /** Returns the given numbers, with length and hash of the list. */
+        /** Ends the tar, and returns a summary with the given counts and the length and hash of the piece list. */
         ArchiveSummary finish(long rawBytes, long entries) throws IOException;
     }
 

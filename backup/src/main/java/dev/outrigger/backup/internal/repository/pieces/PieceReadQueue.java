@@ -99,7 +99,7 @@ final class PieceReadQueue implements Closeable {
         }
     }
 
-    /** A response that is only opened waits unread, and a store drops it after a while. So these stay few. */
+    /** Tells whether to fetch another piece. Allows only a few without memory, because a store drops an unread response after a while. */
     private boolean wantsMore() {
         return ahead.size() < THREADS
                 || (ahead.size() < MAX_AHEAD && !ahead.getLast().memory().isEmpty());

@@ -55,7 +55,7 @@ public final class PieceStore {
         void visit(PieceName name, long bytes) throws IOException;
     }
 
-    /** Writes a member file or a damage mark, unless it exists. It is never replaced, since its age tells how long the series is locked. */
+    /** Writes a membership file or a damage marker, unless it exists. It is never replaced, since its age tells how long the series is locked. */
     public void add(SeriesMarkName name) throws IOException {
         try {
             store.putIfAbsent(name.file(), new byte[0]);
@@ -64,7 +64,7 @@ public final class PieceStore {
         }
     }
 
-    /** Lists the member files of some series. */
+    /** Lists the membership files of some series. */
     public Set<SeriesMarkName.Member> members(Collection<SeriesId> series) throws IOException {
         Set<SeriesMarkName.Member> members = new LinkedHashSet<>();
         store.forEach(
@@ -73,7 +73,7 @@ public final class PieceStore {
         return members;
     }
 
-    /** Tells whether a member file or a damage mark exists, and how the store protects it. */
+    /** Tells whether a membership file or a damage marker exists, and how the store protects it. */
     public Optional<ObjectStore.Protection> find(SeriesMarkName name) throws IOException {
         return store.protection(name.file());
     }
@@ -169,7 +169,7 @@ public final class PieceStore {
         return PieceList.openUnchecked(lists, shard);
     }
 
-    /** Writes the list of a shard up to its commit. After an outage, the content is written again. */
+    /** Writes the piece list of a shard, and leaves the commit to the caller. After an outage, the content is written again. */
     public ObjectSink createList(ObjectName name, long maxBytes, ObjectStore.Content content) throws IOException {
         return lists.createWith(name, maxBytes, content);
     }

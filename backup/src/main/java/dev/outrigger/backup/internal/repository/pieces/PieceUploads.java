@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the pieces of one run, several at once, and returns them in the order of the tar.
+ * Stores the pieces of one piece group, several at once, and returns them in the order of the tar.
  *
  * <pre>
  *   ask for the piece of the base, if there is one ──► compress, encrypt ──► send
@@ -65,7 +65,7 @@ final class PieceUploads {
         }
     }
 
-    /** @param first the name of the first piece of the run */
+    /** @param first the name of the first piece of the piece group */
     PieceUploads(
             PieceStore store,
             PieceWorkers workers,
@@ -120,7 +120,7 @@ final class PieceUploads {
         });
     }
 
-    /** A failure is recorded before the window opens, so that the pieces that wait for it are not sent. */
+    /** Sends a piece within the send window. Records a failure before it releases the window, so that waiting pieces are not sent. */
     private void runInWindow(Upload upload, Step put) throws InterruptedException {
         int bytes = upload.buffer.length();
         workers.window().acquire(bytes);
@@ -210,7 +210,7 @@ final class PieceUploads {
         Waits.uninterruptiblyWhile(() -> unfinished > 0, this::wait);
     }
 
-    /** Removes all pieces of the run, after {@link #stop}. */
+    /** Removes all pieces of the piece group, after {@link #stop}. */
     void removeAll() throws IOException {
         for (long number = 0; number < names.get(); number++) {
             store.remove(first.withNumber(number));

@@ -23,7 +23,7 @@ public final class PieceWorkers implements AutoCloseable {
     private final SendWindow window;
     private final BasePieceMemoryLimit reuseLimit;
 
-    /** Not those that wait for the store: the C library keeps the memory of a compressor for each thread that has had one. */
+    /** Separate from the request threads, because the C library keeps the memory of a compressor for each thread that has used one. */
     private final DaemonThreadPool compressors;
 
     private final DaemonThreadPool requests;
@@ -31,7 +31,7 @@ public final class PieceWorkers implements AutoCloseable {
     /**
      * Takes no thread and no memory yet, but keeps the readers of the store from taking more.
      *
-     * @param smallRequests how many the store takes at once. The memory limits the large ones
+     * @param smallRequests how many small requests the store takes at once. The memory limits the number of large ones
      */
     public PieceWorkers(BackupContext context, ObjectStore.SendLimits limits, int smallRequests) {
         int shards = Math.max(1, context.parallelShards());

@@ -33,8 +33,8 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one run: those pieces of a shard that its base lacks, and the text of its list. The content decides whether a piece is used
- * again, unless the caller vouches for it by {@link #tryCopyFromBase}. Used by one thread, once.
+ * Writes one piece group: those pieces of a shard that its base lacks, and the text of its list. The content decides whether a piece is used again,
+ * unless the caller vouches for it by {@link #tryCopyFromBase}. Used by one thread, once.
  */
 public final class PieceWriter implements Closeable {
 
@@ -62,7 +62,7 @@ public final class PieceWriter implements Closeable {
     private long bytes;
     private long addedBytes;
 
-    /** @param member whose file in the series is written */
+    /** @param member the backup and its series; its membership file must already exist */
     public PieceWriter(
             BackupContext context,
             PieceStore store,
@@ -122,7 +122,7 @@ public final class PieceWriter implements Closeable {
         }
     }
 
-    /** If the list is gone or unusable, the shard is sent whole. */
+    /** Loads the piece list of the base. If the list is gone or unusable, the whole shard is sent. */
     private void load(BasePieceIndex base, ManifestShard earlier) throws IOException, InterruptedException {
         try (PieceList pieces = store.list(earlier)) {
             base.load(pieces, earlier.describe(), control);
@@ -206,7 +206,7 @@ public final class PieceWriter implements Closeable {
         });
     }
 
-    /** Adds the pieces that are at the location to the list, and waits until at most so many are left. */
+    /** Adds the stored pieces to the list, and waits until at most {@code maxWaiting} pieces are pending. */
     private void addLines(int maxWaiting) throws IOException {
         for (Optional<Piece> next = uploads.poll(maxWaiting); next.isPresent(); next = uploads.poll(maxWaiting)) {
             Piece piece = next.get();
@@ -219,7 +219,7 @@ public final class PieceWriter implements Closeable {
         }
     }
 
-    /** Returns the first damage that was found in the base, after the tar has ended. This run does not rest on it. */
+    /** Returns the first damage that was found in the base, after the tar has ended. The new list does not depend on the damaged file. */
     public Optional<Damage> damageOfBase() {
         return check.damage();
     }
@@ -235,8 +235,8 @@ public final class PieceWriter implements Closeable {
     }
 
     /**
-     * Removes the pieces of this run, which has failed, so that no backup can ever name them. Only for a full store:
-     * a sweep waits for a manifest or tombstone, and there may be no space for that.
+     * Removes the pieces of this piece group, which has failed, so that no backup can ever name them. Only for a full store: a sweep waits for a
+     * manifest or tombstone, and there may be no space for that.
      */
     public void discard(StoreFullException reason) {
         try {

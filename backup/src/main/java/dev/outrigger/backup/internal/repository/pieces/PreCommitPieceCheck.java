@@ -29,7 +29,7 @@ public final class PreCommitPieceCheck {
         return isListed(shard) ? Optional.empty() : store.findDamage(shard, this::findDamage);
     }
 
-    /** Blames no piece, since the hash of the list is known only at its end. */
+    /** Tells whether the listing has all pieces of a shard. Reports no damage, since the hash of the piece list is known only at its end. */
     private boolean isListed(ManifestShard shard) throws IOException {
         try (PieceList list = store.listUnchecked(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {

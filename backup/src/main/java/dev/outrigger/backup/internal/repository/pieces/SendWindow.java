@@ -12,7 +12,7 @@ final class SendWindow {
 
     private static final long MIN_BYTES = PieceSettings.MAX_PIECE_BYTES;
 
-    /** A piece is slow from this fraction of the time limit. That leaves room for a window that has just doubled. */
+    /** A piece is slow if it takes the time limit divided by this number, or longer. That leaves room for a window that has just doubled. */
     private static final int SLOW = 8;
 
     private final long slowNanos;
@@ -35,7 +35,7 @@ final class SendWindow {
 
     /** @param nanos how long the request has taken */
     synchronized void release(long bytes, long nanos) {
-        // A quick piece says nothing about far more bytes than were sent with it.
+        // A fast request does not show that the link can carry far more bytes than were in flight with it.
         windowBytes = nanos >= slowNanos
                 ? MIN_BYTES
                 : Math.max(windowBytes, Math.min(windowBytes + bytes, MIN_BYTES + 2 * sendingBytes));

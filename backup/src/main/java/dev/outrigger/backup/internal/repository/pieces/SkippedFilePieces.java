@@ -10,9 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
 /**
- * Takes the pieces of a file that is not read from the base. A piece that is gone could not be sent again without the file, so all are
- * confirmed before the first is used. The lines after the first batch are read twice for that, so the memory does not depend on their
- * number. Used by one thread.
+ * Reuses the pieces of the base for a file that the backup skips. A piece that is gone could not be sent again without the file, so all are confirmed
+ * before the first is used. The lines after the first batch are read twice for that, so the memory does not depend on their number. Used by one
+ * thread.
  */
 final class SkippedFilePieces {
 
@@ -87,7 +87,10 @@ final class SkippedFilePieces {
         return base.lines(line, Math.min(end, line + BATCH_LINES));
     }
 
-    /** This thread takes each request that no other has begun. So it never waits behind uploads, and in a directory hardly at all. */
+    /**
+     * Checks pieces in parallel. The caller runs each request that no worker has begun, so it never waits behind uploads, and in a directory hardly
+     * at all.
+     */
     private boolean areUsable(List<Piece> pieces) throws IOException {
         List<FutureTask<Boolean>> tasks = pieces.stream()
                 .map(piece -> new FutureTask<>(() -> check.isUsable(piece)))

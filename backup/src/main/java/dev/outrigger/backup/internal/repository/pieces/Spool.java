@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A list or a listing: in memory, or in a temporary file once it is long. Used by one thread. */
+/** An append-only buffer for a piece list or a listing: in memory, or in a temporary file once it is long. Used by one thread. */
 final class Spool implements Closeable {
 
     private static final int MAX_BYTES_IN_MEMORY = 256 << 10;

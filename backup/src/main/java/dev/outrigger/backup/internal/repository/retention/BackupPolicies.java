@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The backup policies of all locations. Only the safeguards change.
+ * The backup policies of all locations. Only the {@link JobRestrictions} change.
  *
  * @param policies at most one for each location
  * @param pauseSet whether the settings of the backups stop all schedules and retention rules
@@ -49,12 +49,12 @@ public record BackupPolicies(
         this(policies, false, Optional.empty());
     }
 
-    /** Creates policies whose safeguards are not active. */
+    /** Creates policies without active restrictions. */
     public BackupPolicies(List<BackupPolicy> policies, boolean pauseSet, Optional<ForgottenSettingGuard> ofOperator) {
         this(policies, pauseSet, ofOperator, new JobRestrictions());
     }
 
-    /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the safeguards change. */
+    /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the restrictions change. */
     public boolean paused() {
         return isPausedByOperator() || safeguards.waitsForRestore();
     }
@@ -106,7 +106,7 @@ public record BackupPolicies(
                         settings.withSidecar(safeguards.active().inEffect().map(used -> used.at(location.toString()))));
     }
 
-    /** Returns these settings if they may be recorded and applied now. A pause records nothing, so that an operator can try settings out. */
+    /** Returns the {@link #keepSettings} if they may be recorded and applied now. A pause records nothing, so an operator can try settings out. */
     public Optional<ForgottenSettingGuard> activeKeepSettings(Location location) {
         return suspension().isPresent() ? Optional.empty() : keepSettings(location);
     }
@@ -133,7 +133,7 @@ public record BackupPolicies(
         return suspension().isPresent() ? Optional.empty() : retention(location);
     }
 
-    /** Returns how many backups of a rule share their pieces at a location; 0 if they are whole. */
+    /** Returns how many backups of a rule share their pieces at a location; 0 if they are full backups. */
     public int seriesLength(Location location, RuleName rule) {
         return at(location)
                 .filter(policy -> policy.rule().equals(rule.value()))

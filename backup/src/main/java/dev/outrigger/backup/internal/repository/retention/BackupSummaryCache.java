@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a process has last read of its writer's backups at one location, by the version of each manifest. It tells that a rule has nothing to
- * delete, and no deletion decides from it. Safe for use by many threads.
+ * What a process has last read of its writer's backups at one location, by the version of each manifest. It only serves to find out that a rule has
+ * nothing to delete. No deletion relies on it. Safe for use by many threads.
  */
 public final class BackupSummaryCache {
 

@@ -29,7 +29,6 @@ public final class BackupTotals {
     /** The number of backups, and the total length of their files. Pieces do not count, since backups share them. */
     public record Total(long backups, long bytes) {
 
-        /** Returns the sum. */
         public Total plus(Total other) {
             return new Total(backups + other.backups, bytes + other.bytes);
         }
@@ -62,7 +61,6 @@ public final class BackupTotals {
         });
     }
 
-    /** Returns the totals so far. */
     public Map<Group, Total> get() {
         return Map.copyOf(totals);
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> recordedZone) {
 
-    /** More periods than the longest series has backups change no estimate that matters. */
+    /** Limits the estimate of {@link #reach}. Periods beyond the length of the longest series make no difference to it. */
     private static final int MAX_ESTIMATED_PERIODS = 100;
 
     private static final String WITHOUT_INTERIM =
@@ -102,7 +102,7 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
         return reasons;
     }
 
-    /** Estimates how many backups are made from the oldest that stays to the newest, at the moment when these are the fewest. */
+    /** Estimates the lowest number of backups that are made between the oldest kept backup and the newest one. */
     long reach(Optional<Schedule> schedule) {
         long reach = 0;
         for (PeriodUnit unit : units()) {

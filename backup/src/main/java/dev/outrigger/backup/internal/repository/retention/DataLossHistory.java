@@ -22,8 +22,8 @@ public final class DataLossHistory {
 
     public DataLossHistory(List<HoldName> holds, List<InterimRecordName> records) {
         Set<Long> recorded = records.stream().map(InterimRecordName::sequence).collect(Collectors.toSet());
-        // The first name of a hold stays beside a record for a table that was gone before the loss.
-        // Beside its own second name, it means another loss before the next backup.
+        // A hold without a restore stays beside its interim record if a table was gone before the loss. Beside a
+        // restored hold with the same number, it means that the data was lost again before the next backup.
         Stream<InterimRecordName> ofHolds = holds.stream()
                 .filter(hold -> hold.restored().isPresent() || !recorded.contains(hold.sequence()))
                 .map(InterimRecordName::of);
@@ -50,7 +50,7 @@ public final class DataLossHistory {
                     ? Doubt.NONE
                     : stamp.get().doubt();
         }
-        // Earlier releases also placed a hold if the writer had only begun a backup. It has nothing to go back to.
+        // Earlier releases also placed a hold if the writer had only begun a backup. Such a hold protects nothing.
         return before.anyMatch(loss -> loss.sequence() >= oldest) ? Doubt.NEW_DATA : Doubt.NONE;
     }
 }

@@ -27,14 +27,14 @@ import java.util.Set;
 public record ForgottenSettingGuard(
         BackupPolicy policy, BackupPolicy ofHost, Set<KeepSetting> given, Optional<Set<KeepSetting>> ofSidecar) {
 
-    /** Each lost race is a write of another member, and a member writes once in a cleanup. */
+    /** An attempt fails only if another member writes first, and each member writes once in a cleanup. */
     private static final int MAX_ATTEMPTS = 10;
 
     public ForgottenSettingGuard {
         given = Set.copyOf(given);
     }
 
-    /** Creates the settings of a process whose host passes none on in its code. */
+    /** Creates the guard of a process whose host does not pass settings of the sidecar on in its code. */
     public ForgottenSettingGuard(BackupPolicy policy, BackupPolicy ofHost, Set<KeepSetting> given) {
         this(policy, ofHost, given, Optional.of(Set.of()));
     }
@@ -46,7 +46,7 @@ public record ForgottenSettingGuard(
      */
     public record Forgotten(KeepSetting setting, String recorded, Optional<String> ofHost) {}
 
-    /** Returns the settings of a policy that no operator has changed. */
+    /** Returns the guard of a policy that no operator has changed. */
     public static ForgottenSettingGuard unchanged(BackupPolicy policy) {
         return new ForgottenSettingGuard(policy, policy, Set.of());
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class Holds {
 
-    /** Readers use only the name of an interim record, so no damage and no later version can cost them the protection. */
+    /** Readers use only the name of an interim record, so it still protects backups if its content is damaged or of a later version. */
     private static final int INTERIM_FORMAT_VERSION = 1;
 
     private final BackupRepository repository;
@@ -121,7 +121,7 @@ public final class Holds {
         return !copied.isEmpty() && isCovered(hold, backups, copied);
     }
 
-    /** Backups without a rule do not count, since no rule deletes them. */
+    /** Tells whether the tables include all tables of a hold's backups. Backups without a rule do not count, since no rule deletes them. */
     private boolean isCovered(HoldName hold, List<WriterBackup> backups, Set<TableName> tables) {
         long before = Optional.ofNullable(sequences().lower(hold.sequence())).orElse(0L);
         return backups.stream()
@@ -133,8 +133,7 @@ public final class Holds {
         for (HoldName hold : names) {
             if (hasExpired(hold, backups)) {
                 try {
-                    // Beside a hold without a restore, a record would tell the tool that the later loss is restored
-                    // too.
+                    // If an open hold has the same number, a record would tell the tool that its loss is restored too.
                     if (!names.contains(new HoldName(hold.writer(), hold.sequence(), Optional.empty()))) {
                         write(InterimRecordName.of(hold));
                     }
@@ -186,8 +185,8 @@ public final class Holds {
     }
 
     /**
-     * Removes all holds, and declares the interim backups of these and of the latest loss real. Those of an earlier loss that was restored
-     * stay in doubt, since the operator speaks only of the present notice.
+     * Removes all holds, and declares the interim backups of these and of the latest loss real. Those of an earlier loss that was restored stay in
+     * doubt, since the operator dismisses only the current replacement notice.
      */
     public void release() throws IOException {
         List<InterimRecordName> records = listInterimRecords();

@@ -57,7 +57,7 @@ record KeepRecord(KeepRecordName name, Map<KeepSetting, String> values) {
         }
     }
 
-    /** @param empty checks the values */
+    /** @param empty a policy without settings, whose setters validate the values */
     private static KeepRecord decode(KeepRecordName name, JsonObject json, BackupPolicy empty)
             throws UnreadableKeepRecordException {
         if (json.longValue("format_version") != FORMAT_VERSION) {

@@ -33,7 +33,7 @@ public final class LastKnownTables {
         }
     }
 
-    /** Returns those that are not among some tables. */
+    /** Returns the last known tables that are not among the present ones. */
     public List<TableName> missingIn(Collection<TableName> present) {
         Set<TableName> known = Set.copyOf(present);
         return tables.stream().filter(table -> !known.contains(table)).toList();

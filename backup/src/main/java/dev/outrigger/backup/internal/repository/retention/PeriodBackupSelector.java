@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the backups that one kind of period keeps by one clock. A backup stays until newer good ones have filled all places with other
- * periods, or a good one of its own period replaces it. Only the damage of other backups matters for that, so a damaged backup stays as long
- * as it would if it were good. Immutable.
+ * Finds the backups that one kind of period keeps by one clock. A backup stays until newer good ones cover {@code places} other periods, or a good
+ * one of its own period replaces it. Only the damage of other backups matters for that, so a damaged backup stays as long as it would if it were
+ * good. Immutable.
  *
  * @param places how many periods are kept; 1 or more
  */
@@ -22,7 +22,7 @@ record PeriodBackupSelector(PeriodUnit unit, int places) {
     /**
      * Returns the backups that stay, each with its period or another reason.
      *
-     * @param newestFirst by sequence number, so that a date in the future takes no place for ever
+     * @param newestFirst ordered by sequence number, so that a backup with a future date does not count as a kept period for ever
      * @param days of the backups; one without a day is left out
      */
     Map<BackupId, String> kept(List<WriterBackup> newestFirst, Map<BackupId, LocalDate> days) {

@@ -86,7 +86,7 @@ public final class Retention {
         return decisions;
     }
 
-    /** Leaves out the dismissed backups that could displace another kind of backup, since they are newer. */
+    /** Leaves out each backup that a dismissal has adopted if it is newer than a backup of another standing, which it could displace. */
     private static List<WriterBackup> withoutRivals(List<WriterBackup> newestFirst) {
         long oldestOwn = newestFirst.stream()
                 .filter(backup -> backup.standing() != Standing.DISMISSED)
@@ -146,7 +146,7 @@ public final class Retention {
      * Finds the newest backup with a table that is or may be damaged, and of which no newer backup has a good copy.
      *
      * @param backups all backups of one writer, in any order
-     * @return it has only such tables
+     * @return that backup, reduced to such tables
      */
     public static Optional<WriterBackup> unreplacedDamage(List<WriterBackup> backups) {
         Set<TableName> good = new HashSet<>();

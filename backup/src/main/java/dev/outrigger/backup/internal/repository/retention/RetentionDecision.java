@@ -6,11 +6,7 @@ public sealed interface RetentionDecision {
     /** Returns a short text for people. */
     String description();
 
-    /**
-     * The backup stays.
-     *
-     * @param reason for people
-     */
+    /** The backup stays. */
     record Keep(String reason) implements RetentionDecision {
 
         @Override
@@ -19,11 +15,7 @@ public sealed interface RetentionDecision {
         }
     }
 
-    /**
-     * A rule may delete the backup, if it is as old as the rule demands.
-     *
-     * @param rule that decides
-     */
+    /** A rule may delete the backup, if it is as old as the rule demands. */
     record Delete(RetentionRule rule) implements RetentionDecision {
 
         @Override

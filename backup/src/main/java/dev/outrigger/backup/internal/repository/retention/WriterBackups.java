@@ -55,7 +55,7 @@ public final class WriterBackups {
     private final VerificationRecords verifications;
     private final List<WriterBackup> backups = new ArrayList<>();
 
-    /** One instance of each name: a thousand backups of a thousand tables would need a million. */
+    /** Interns the table names. A thousand backups of a thousand tables would otherwise need a million instances. */
     private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
 
     private volatile Optional<BackupContents> lastRead = Optional.empty();
@@ -142,7 +142,7 @@ public final class WriterBackups {
         return readManifests(remembered.get());
     }
 
-    /** Reads the manifests again if some were only remembered. To the protocol, the first reading is then a mere pause. */
+    /** Reads the manifests again if some came from the cache. For the deletion protocol, the first reading then counts only as a pause. */
     public List<WriterBackup> readAfresh() throws IOException, BadManifestException {
         return isFresh ? known() : readManifests(Map.of());
     }

@@ -1,10 +1,10 @@
 /**
  * Decides which backups of a writer must stay. Deletes no backup. The backup protocol has the main arguments, and these complete them.
  *
- * <p><b>Change records.</b> A rule lists them after it has read the manifests, and again after it has written its markers. A rule that is
- * paused even after that can delete the earlier backup, but only in favor of a newer copy of the table that was already committed. Had
- * that backup noticed the change, the rule would have seen its record. So its copy may be sound, and a record whose earlier backup is
- * gone keeps it, like every copy that was begun before the record got its name.
+ * <p><b>Change records.</b> A rule lists them after it has read the manifests, and again after it has written its markers. A rule that is paused even
+ * after that can delete the earlier backup, but only in favor of a newer copy of the table that was already committed. Had that backup noticed the
+ * change, the rule would have seen its record. So its copy may have the earlier content, and a record whose earlier backup is gone keeps it, like
+ * every copy that was begun before the record got its name.
  *
  * <p><b>The keep record.</b> A process copies a recorded value for which it has no setting, unless the host's code now has the same value,
  * or has a value that keeps more than a recorded {@code none}. Until its sidecar has started, it copies these too, because the host may

@@ -42,14 +42,14 @@ public final class BaseCache implements AutoCloseable {
     private record Entry(Function<BackupRepository, Optional<SeriesBases>> bases, PieceListing readable) {}
 
     /**
-     * @param outlivesBackups whether the cache serves the requests to a member, and not one attempt with one repository. The bases then give
-     *     way if memory is short, since they can be as large as a manifest
+     * @param outlivesBackups whether the cache serves the requests to a cluster member, and not one attempt with one repository. The bases are then
+     *     softly referenced, since they can be as large as a manifest
      */
     public BaseCache(boolean outlivesBackups) {
         this.outlivesBackups = outlivesBackups;
     }
 
-    /** Returns the bases for a backup. Its member file must have been written: a {@link PieceSweep} relies on that order. */
+    /** Returns the bases for a backup. Its membership file must have been written: a {@link PieceSweep} relies on that order. */
     public SeriesBases get(Key key, BackupRepository repository, BackupContext context, JobControl control)
             throws IOException {
         SeriesId series = key.member().series();
@@ -86,7 +86,7 @@ public final class BaseCache implements AutoCloseable {
                 readable);
     }
 
-    /** The index tells the order of the members. Those that it lacks are deleted. */
+    /** Begins a search through the backups of the series, ordered by the writer's index. Backups that the index lacks have been deleted. */
     private static BaseSearch begin(SeriesMarkName.Member own, BackupRepository repository, BackupContext context)
             throws IOException {
         Set<SeriesMarkName.Member> members = new HashSet<>();
@@ -109,7 +109,7 @@ public final class BaseCache implements AutoCloseable {
         return search;
     }
 
-    /** Returns the bases of a request that was quicker, if there is one. Its shards may be using their listing. */
+    /** Adds an entry, unless another request was quicker. Then returns the bases of that request, whose shards may be using their listing. */
     private synchronized Optional<SeriesBases> putIfAbsent(Key key, Entry entry, BackupRepository repository) {
         Optional<SeriesBases> known = find(key, repository);
         if (known.isPresent()) {
@@ -129,7 +129,6 @@ public final class BaseCache implements AutoCloseable {
         Optional.ofNullable(entries.remove(key)).ifPresent(entry -> close(entry.readable()));
     }
 
-    /** Forgets all. */
     @Override
     public synchronized void close() {
         List.copyOf(entries.keySet()).forEach(this::forget);

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BaseSearch {
 
-    /** A member that has never led a shard finds that out only at the end. */
+    /** Limits the search. A cluster member that has never led a shard would otherwise read all manifests to find that out. */
     static final int MAX_MANIFESTS = 100;
 
     private final SeriesId series;
@@ -67,7 +67,10 @@ final class BaseSearch {
         return isSettled(shard) ? null : unread.peek();
     }
 
-    /** A shard is new if a backup of its table lacks it, and a table is new if a backup of all tables does. */
+    /**
+     * Tells whether the search can stop: this node wrote the base, or the shard is new. A shard is new if a backup of its table lacks it, or if a
+     * backup of all tables lacks its table.
+     */
     private boolean isSettled(Shard shard) {
         ManifestShard base = bases.get(shard);
         if (base != null) {

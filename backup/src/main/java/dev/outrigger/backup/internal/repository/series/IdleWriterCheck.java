@@ -47,7 +47,7 @@ public record IdleWriterCheck(BackupRepository repository, BackupId backup) {
                 context.request("DELETE", "/backups/" + backup.clientId()) + "?unfinished=true", repository.location());
     }
 
-    /** The lock file is written only between tables, and one table can take days. */
+    /** Tells whether the backup has written a piece after a time. The lock file is written only between tables, and one table can take days. */
     private boolean hasPieceAfter(SeriesId series, Instant limit) throws IOException {
         PieceStore pieces = repository.pieces();
         Map<PieceGroupId, PieceName> lastOfRuns = new LinkedHashMap<>();

@@ -24,7 +24,7 @@ final class PieceBitSet {
     private final Map<Block, Long> blocks = new HashMap<>();
     private long to;
 
-    /** 64 pieces of a run. A list is untrusted input, so the memory must not depend on how large a number is. */
+    /** A block of 64 pieces of a piece group. A list is untrusted input, so the memory must not depend on how large a piece number is. */
     private record Block(long run, long index) {
 
         static Block of(PieceName piece) {

@@ -30,7 +30,7 @@ public record PieceCount(long bytes, boolean needsSweep) {
         AtomicBoolean hasUnused = new AtomicBoolean();
         pieces.forEach(List.of(backup.series()), (name, length) -> {
             bytes.addAndGet(length);
-            // The backup that has written a run uses all of it, or none.
+            // The backup that has written a piece group uses all of it, or none.
             if (name.writer().equals(backup.id()) && !used.contains(name.run())) {
                 hasUnused.set(true);
             }

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  *
  * <pre>
  *   list the members ──► read each manifest ──► list the members again ──► read the lists ──► remove the unused pieces of listed members
- *                          │ absent or unreadable: stop   │ others: stop      │ unusable: keep its runs whole
+ *                          │ absent or unreadable: stop   │ others: stop      │ unusable: keep its piece groups whole
  * </pre>
  *
  * <p>It needs neither a lock nor a clock, and may pause anywhere for any time. Each listed member is decided, so it names no further piece. A
@@ -45,7 +45,7 @@ public final class PieceSweep {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** Each listing reads a whole directory, so series share them. */
+    /** Each listing reads a whole directory, so this many series share one listing. */
     private static final int SERIES_AT_ONCE = 50;
 
     private static final int REMOVALS_AT_ONCE = 1_000;
@@ -107,7 +107,7 @@ public final class PieceSweep {
     /**
      * Sweeps some series.
      *
-     * @param deleted the backups that a dry run takes for deleted or aborted; a real sweep believes only tombstones
+     * @param deleted the backups that a dry run treats as deleted or aborted; a real sweep believes only tombstones
      */
     public void run(Collection<SeriesId> series, Set<BackupId> deleted) throws IOException {
         List<SeriesId> all = List.copyOf(series);
@@ -122,7 +122,7 @@ public final class PieceSweep {
     private void sweep(PieceStore pieces, List<SeriesId> series, Set<BackupId> deleted) throws IOException {
         Set<SeriesId> stopped = new HashSet<>();
         long seed = context.random().nextLong();
-        // A backup that has lost its member file still needs what it shares. Its own pieces tell that it exists.
+        // A backup without its membership file still needs the shared pieces. Its own pieces show that it exists.
         Set<SeriesMarkName.Member> users = new LinkedHashSet<>();
         pieces.forEach(series, (name, length) -> users.add(new SeriesMarkName.Member(name.series(), name.writer())));
         Set<SeriesMarkName.Member> listed = pieces.members(series);
@@ -237,7 +237,7 @@ public final class PieceSweep {
                 + member.id().clientId() + " " + reason);
     }
 
-    /** Tells whether the writer of a piece has no member file. Asks the store, because the writer may have begun since the listing. */
+    /** Tells whether the writer of a piece has no membership file. Asks the store, because the writer may have begun since the listing. */
     private boolean isOrphan(PieceStore pieces, SeriesMarkName.Member writer, Set<SeriesMarkName.Member> listed)
             throws IOException {
         if (listed.contains(writer)) {
@@ -277,7 +277,7 @@ public final class PieceSweep {
         }
     }
 
-    /** Returns who writes a piece or a member file. */
+    /** Returns who writes a piece or a membership file. */
     static Optional<SeriesMarkName.Member> writerOf(ObjectName name) {
         return PieceName.parse(name)
                 .map(piece -> new SeriesMarkName.Member(piece.series(), piece.writer()))
@@ -298,7 +298,7 @@ public final class PieceSweep {
         return unfinishedWrites;
     }
 
-    /** Returns the number of pieces whose writer has no member file. They stay. */
+    /** Returns the number of pieces whose writer has no membership file. They stay. */
     public long orphans() {
         return orphans;
     }

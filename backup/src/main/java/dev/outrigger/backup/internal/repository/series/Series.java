@@ -54,10 +54,7 @@ public final class Series {
         return pieces.members(List.of(id));
     }
 
-    /**
-     * Visits the backups of the series even if member files are lost. To find them, it reads all manifests of the
-     * series' writer.
-     */
+    /** Visits the backups of the series even if membership files are lost. To find them, it reads all manifests of the series' writer. */
     public void searchBackups(WriterName writer, Visitor visitor) throws IOException {
         Set<BackupId> ids = new LinkedHashSet<>();
 
@@ -89,7 +86,7 @@ public final class Series {
                     .flatMap(Manifest::series)
                     .equals(Optional.of(id));
         } catch (BadManifestException | StoreException e) {
-            return false; // It is most likely of another series, and must not keep this one from its results.
+            return false; // It is most likely of another series, and must not stop the search in this one.
         }
     }
 
@@ -104,7 +101,7 @@ public final class Series {
 
     /**
      * Returns until when the store protects the pieces that backups of the series have written; empty if it does not protect all. Each piece is
-     * younger than a member file. The backups count too, because the period of a bucket can become shorter while one is written.
+     * younger than a membership file. The backups count too, because the period of a bucket can become shorter while one is written.
      */
     public Optional<Instant> lockedUntil() throws IOException {
         Set<SeriesMarkName.Member> members = members();

@@ -40,7 +40,7 @@ public final class SeriesChoice {
     /** How many newer backups of other rules are read to find the last one of the rule. */
     private static final int MAX_SEARCHED = 200;
 
-    /** The runs of all shards take 3 MB of a manifest then. Each backup can add one for each shard. */
+    /** This many piece groups, over all shards, take 3 MB of a manifest. Each backup can add one for each shard. */
     static final long MAX_RUNS = 200_000;
 
     private final BackupContext context;
@@ -86,7 +86,6 @@ public final class SeriesChoice {
      *
      * @param length how many members a series may have
      * @param earlier the series of an earlier attempt with the same recipients
-     * @param index of the writer
      */
     public SeriesId choose(RuleName rule, int length, Optional<SeriesId> earlier, List<WriterIndexEntry> index)
             throws IOException {
@@ -128,14 +127,14 @@ public final class SeriesChoice {
             if (file instanceof RepositoryFileName.ManifestName manifest) {
                 decided.add(manifest.id());
             } else if (file instanceof VerificationRecordName result && ids.contains(result.id())) {
-                // The store may have taken the result of a verification, and refused or lost the mark.
+                // The store may have taken the result of a verification, and refused or lost the damage marker.
                 isDamaged |= result.outcome() == VerificationRecordName.Outcome.DAMAGED;
             }
         }
         return new State(series, members.get(), decided, isDamaged, lockedUntil.get());
     }
 
-    /** Returns the series that was not continued since it lacks a member file. Its pieces may be gone too. */
+    /** Returns the series that was not continued since it lacks a membership file. Its pieces may be gone too. */
     public Optional<SeriesId> withLostFile() {
         return withLostFile;
     }
@@ -221,7 +220,7 @@ public final class SeriesChoice {
                 + "set s3-ignored-lifecycle-rule to that id.";
     }
 
-    /** No piece of a series is removed while a member is unfinished, so each further member would stay too. */
+    /** Ends a series whose unfinished member may never finish. No piece is removed meanwhile, so those of further members would stay too. */
     private Optional<String> whyPinned(State state) throws IOException {
         for (SeriesMarkName.Member member : state.members()) {
             if (!state.decided().contains(member.id())
@@ -249,7 +248,7 @@ public final class SeriesChoice {
                 .isPresent()) {
             return true;
         }
-        // The own lock file tells the time of the store.
+        // The lock file of this backup was just written, so it tells the current time of the store.
         Optional<Instant> now = repository.modifiedAt(new RepositoryFileName.LockName(id));
         return now.isPresent()
                 && new IdleWriterCheck(repository, member.id())
@@ -257,12 +256,12 @@ public final class SeriesChoice {
                         .isPresent();
     }
 
-    /** Tells why a backup must not rest on the pieces of a series. */
+    /** Tells why a backup must not reuse the pieces of a series. */
     private Optional<String> whyUnsafe(State state) throws IOException {
         if (state.isDamaged()) {
             return Optional.of("has a damaged backup");
         }
-        // The lock file tells the time and the period of the bucket. The clock of this node does not matter.
+        // The lock file tells the store's time and the bucket's Object Lock period. This node's clock does not matter.
         RepositoryFileName lock = new RepositoryFileName.LockName(id);
         Optional<Instant> end = state.lockedUntil();
         Optional<Instant> now = end.isPresent() ? repository.modifiedAt(lock) : Optional.empty();

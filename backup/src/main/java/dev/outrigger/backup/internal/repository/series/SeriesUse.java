@@ -13,7 +13,7 @@ import java.util.Optional;
 /** What a sweep has learned about a series from its manifests and tombstones. Used by one thread. */
 final class SeriesUse {
 
-    /** What the request for a short list is worth. */
+    /** A shorter piece list counts as this many bytes, to account for the cost of its request. */
     private static final long MIN_LIST_BYTES = 64 << 10;
 
     private final SeriesId series;
@@ -55,12 +55,12 @@ final class SeriesUse {
         return Collections.unmodifiableMap(tokens);
     }
 
-    /** Returns how many backups were deleted. The number never falls, since tombstones and member files stay. */
+    /** Returns how many backups were deleted. The number never falls, since tombstones and membership files stay. */
     int deleted() {
         return deleted;
     }
 
-    /** Tells whether a used run can have unused pieces. The backup that has written a run uses all of it. */
+    /** Tells whether a piece group in use can have unused pieces. The backup that has written a group uses all of it. */
     boolean mayHaveUnusedPieces() {
         return deleted > 0 && !tokens.isEmpty();
     }

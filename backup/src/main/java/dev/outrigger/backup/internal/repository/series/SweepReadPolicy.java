@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * Decides in which series a {@link PieceSweep} reads the lists, which have 60 MB for each terabyte of each backup. In the others it removes only
- * whole runs. Both are safe, so this decides only how soon space is free. Safe for use by many threads.
+ * whole piece groups. Both are safe, so this decides only how soon space is free. Safe for use by many threads.
  */
 public final class SweepReadPolicy {
 
@@ -44,21 +44,21 @@ public final class SweepReadPolicy {
 
         private record Key(Location location, SeriesId series) {}
 
-        /** How many backups of each series were deleted then. Guarded by this; oldest first. */
+        /** How many backups of each series had been deleted at its last complete sweep. Guarded by this; oldest first. */
         private final Map<Key, Integer> deleted = new LinkedHashMap<>();
 
-        /** For a job that an operator has requested. */
+        /** Returns the policy for a job that an operator has requested. It reads the lists of each series that may have unused pieces. */
         public SweepReadPolicy onRequest(Location location) {
             return new SweepReadPolicy(use -> true, use -> record(location, use));
         }
 
-        /** For a cleanup that nobody has requested. Otherwise each node at a location would read the lists of all others every day. */
+        /** Returns the policy for a routine cleanup. It reads only this writer's lists, or each node would read those of all others every day. */
         public SweepReadPolicy routine(Location location, WriterName own) {
             return new SweepReadPolicy(
                     use -> use.isOf(own) && hasNewDeletion(location, use), use -> record(location, use));
         }
 
-        /** For the sweep after a backup, which may run every few minutes. It leaves long lists to the daily cleanup. */
+        /** Returns the policy for the sweep after a backup, which may run every few minutes. It leaves long lists to the daily cleanup. */
         public SweepReadPolicy afterBackup(Location location, WriterName own) {
             SweepReadPolicy routine = routine(location, own);
             return new SweepReadPolicy(

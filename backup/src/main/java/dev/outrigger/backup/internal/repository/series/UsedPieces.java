@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds out for a {@link PieceSweep} which pieces of some series are in use: first the runs from the manifests, and then single pieces from the
- * lists. Whatever cannot be read keeps its runs whole. That holds even if its backup is deleted by now, since a writer that has begun meanwhile
- * may have it as its base. Used by one thread, once.
+ * Finds out for a {@link PieceSweep} which pieces of some series are in use: first the piece groups from the manifests, and then single pieces from
+ * the lists. If a list cannot be read, its piece groups stay whole. That holds even if its backup is deleted by now, since a writer that has begun
+ * meanwhile may have it as its base. Used by one thread, once.
  */
 final class UsedPieces {
 
@@ -42,13 +42,13 @@ final class UsedPieces {
     private final JobControl control;
     private final Map<SeriesId, SeriesUse> uses = new LinkedHashMap<>();
 
-    /** The runs that the manifests name. */
+    /** The piece groups that the manifests name. */
     private final ApproximateSet runs;
 
-    /** The runs of the lists that could not be read. */
+    /** The piece groups of the lists that could not be read. */
     private final ApproximateSet wholeRuns;
 
-    /** The series whose lists are read. In the others, all named runs stay whole. */
+    /** The series whose lists are read. In the others, all named piece groups stay whole. */
     private final Set<SeriesId> marked = new HashSet<>();
 
     private final Set<BackupId> withUnreadList = new HashSet<>();
@@ -107,7 +107,9 @@ final class UsedPieces {
         }
     }
 
-    /** Gives the series up if a manifest has changed. Its runs are known then only as some of those that the series uses. */
+    /**
+     * Marks the pieces of some backups. If a manifest has changed, all used piece groups of the series stay whole, since any may be that backup's.
+     */
     private void mark(SeriesUse use, List<ManifestBatchReader.Result> readAgain, PieceBitSet marks) throws IOException {
         List<ShardList> lists = new ArrayList<>();
         for (ManifestBatchReader.Result read : readAgain) {
@@ -141,7 +143,7 @@ final class UsedPieces {
         }
     }
 
-    /** Returns why the list is unusable, if it is. Its marks then only keep more. Called by several threads. */
+    /** Marks the pieces of a list, and returns why it is unusable, if it is. Wrong marks only keep more pieces. Called by several threads. */
     private Optional<String> mark(PieceStore pieces, ManifestShard shard, PieceBitSet marks) throws IOException {
         control.throwIfStopped();
         try (PieceList list = pieces.listUnchecked(shard)) {
