@@ -20,7 +20,7 @@ public final class RepeatingThread {
     private final long retryDelay;
     private final LongSupplier action;
 
-    /** The permit of the thread alone is not enough, since an action that waits for a lock takes it. */
+    /** Records a wake-up. The permit of {@link LockSupport} is not enough, since an action that waits for a lock can consume it. */
     private volatile boolean woken;
 
     private volatile boolean runsOnceMore;

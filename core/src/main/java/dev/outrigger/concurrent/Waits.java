@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Waits for callers that cannot throw an {@link InterruptedException}. After an interrupt, the flag of the thread is set on return. */
+/** Ways to wait for callers that cannot throw an {@link InterruptedException}. After an interrupt, the thread's flag is set on return. */
 public final class Waits {
 
     /** One blocking call, which may return early. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a {@link JmxCheck} demands of an attribute.
  *
- * @param expected the demand as it follows "must" in the message of the check
+ * @param expected the words that follow "must" in the message of the check
  */
 record AttributeComparison(String attribute, String expected, Predicate<Object> test) {
 
@@ -23,7 +23,7 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
         }
     }
 
-    /** Demands that the attribute is one of the values if they are wanted, and otherwise that it is none of them. */
+    /** Requires that the attribute is one of the values or, if {@code wanted} is false, none of them. */
     static AttributeComparison oneOf(String attribute, List<Object> values, boolean wanted) {
         if (values.isEmpty()) {
             throw new InvalidValueException("values: none", "numbers, booleans or texts");
@@ -71,7 +71,7 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
                 || value instanceof Enum<?>;
     }
 
-    /** Empty if the text is no value of the attribute's type. */
+    /** Compares an attribute with a text. Returns empty if the text is not a value of the attribute's type. */
     private static Optional<Boolean> isEqual(Object seen, String text) {
         if (seen instanceof Number) {
             return number(seen).flatMap(value -> number(text).map(other -> value.compareTo(other) == 0));
@@ -92,7 +92,7 @@ record AttributeComparison(String attribute, String expected, Predicate<Object> 
         return value instanceof Enum<?> constant ? constant.name() : value.toString();
     }
 
-    /** Reads the text of a number, since a double would round large longs, and change a float such as 0.1. */
+    /** Converts a number through its text, since a double would round large longs, and change a float such as 0.1. */
     private static Optional<BigDecimal> number(Object value) {
         if (value instanceof Boolean isTrue) { // As the metrics show it.
             return Optional.of(isTrue ? BigDecimal.ONE : BigDecimal.ZERO);

@@ -45,7 +45,7 @@ public final class JmxCheck implements HealthCheck {
 
     static final int MAX_LISTED_ATTRIBUTES = 30;
 
-    /** No other result has an action. Callers add their own, and the agent recognizes a refusal by it. */
+    /** The action after a refusal. No other result has an action: callers add their own, and the agent recognizes a refusal by its presence. */
     private static final String WHEN_REFUSED =
             "Let callers without a user read the MBeans of this check, since a check does not log in.";
 
@@ -158,7 +158,7 @@ public final class JmxCheck implements HealthCheck {
                 }
             } catch (AttributeNotFoundException | InstanceNotFoundException e) {
                 skipped++;
-            } catch (SecurityException e) { // Not of a getter, whose exceptions the server wraps.
+            } catch (SecurityException e) { // Thrown by the server itself: it wraps the exceptions of getters.
                 refused++;
                 faults.add("The MBean server refuses to read " + attribute + " of " + bean);
             } catch (JMException | RuntimeException e) {
@@ -177,7 +177,7 @@ public final class JmxCheck implements HealthCheck {
         return refused == faults.size() ? result.withAction(WHEN_REFUSED) : result;
     }
 
-    /** Helps a user without a JMX console. The names that resemble the missing one come first. */
+    /** Lists the attributes of an MBean, for a user without a JMX console. The names that resemble the missing one come first. */
     private static String listAttributes(MBeanServer server, ObjectName bean, String missing) {
         String part = missing.toLowerCase(Locale.ROOT);
         try {

@@ -19,7 +19,7 @@ public final class IpAddress {
     private static final String OCTET = "(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
     private static final String DOTTED = OCTET + "(?:\\." + OCTET + "){3}";
 
-    /** Texts that the JDK takes for an address, and for no name of a host. It alone would also accept other numbers. */
+    /** Matches texts that the JDK parses as an address and never looks up as a host name. The JDK alone would accept more numeric forms. */
     private static final Pattern LITERAL =
             Pattern.compile(DOTTED + "|(?:[0-9a-fA-F]{0,4}:){2,8}(?:" + DOTTED + "|[0-9a-fA-F]{0,4})");
 

@@ -21,14 +21,14 @@ public final class Log {
     /** How long a level counts as off after the log of the host has said so. */
     static final long OFF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** While the log has not told its levels, debug events are queued only if fewer events than this wait. */
+    /** Until the host's log level is known, debug events are queued only if fewer events than this are waiting. */
     private static final int MAX_SIZE_FOR_GUESSES = 64;
 
     private static final Map<String, Log> BY_NAME = new ConcurrentHashMap<>();
 
     private final String name;
 
-    /** What the log of the host has said last about each level. */
+    /** Whether each level was enabled in the host's log at the last event. */
     private final Map<Level, Answer> levels = new ConcurrentHashMap<>();
 
     private record Answer(boolean enabled, long nanos) {}
@@ -47,22 +47,22 @@ public final class Log {
         BY_NAME.values().forEach(log -> log.levels.clear());
     }
 
-    /** Logs a message, and an exception behind the arguments. */
+    /** Logs a message. The last argument may be an exception. */
     public void error(String format, @Nullable Object... arguments) {
         log(Level.ERROR, format, arguments);
     }
 
-    /** Logs a message, and an exception behind the arguments. */
+    /** Logs a message. The last argument may be an exception. */
     public void warn(String format, @Nullable Object... arguments) {
         log(Level.WARN, format, arguments);
     }
 
-    /** Logs a message, and an exception behind the arguments. */
+    /** Logs a message. The last argument may be an exception. */
     public void info(String format, @Nullable Object... arguments) {
         log(Level.INFO, format, arguments);
     }
 
-    /** Logs a message, and an exception behind the arguments. */
+    /** Logs a message. The last argument may be an exception. */
     public void debug(String format, @Nullable Object... arguments) {
         if (isEnabled(Level.DEBUG)) {
             log(Level.DEBUG, format, arguments);
@@ -70,8 +70,8 @@ public final class Log {
     }
 
     /**
-     * Returns whether a frequent event is worth creating; then the caller must log it. This does not ask the log of the host, but remembers
-     * what that has said at the last event. If the level was off, one event in 5 s passes, with which the log thread asks again.
+     * Returns whether a frequent event is worth creating. If so, the caller must log it. Uses the level that the host's log had at the last event,
+     * and does not call that log. If the level was off, returns true once in 5 s, so that the log thread checks the level again.
      */
     public boolean isEnabled(Level level) {
         Answer last = levels.get(level);

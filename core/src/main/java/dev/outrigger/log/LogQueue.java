@@ -23,7 +23,7 @@ public final class LogQueue {
 
     static final int CAPACITY = 4_096;
 
-    /** Room that requests cannot fill, so that many of them do not displace a warning. */
+    /** Extra capacity that access events cannot use, so that a flood of requests does not displace a warning. */
     static final int RESERVE = 1_024;
 
     static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
@@ -42,10 +42,10 @@ public final class LogQueue {
     /** Whether a thread is responsible for the queue. */
     private final AtomicBoolean served = new AtomicBoolean();
 
-    /** The thread that is responsible, or was so last. */
+    /** The current or most recent log thread. */
     private volatile @Nullable Thread thread;
 
-    /** Tells the source of an audit event that there is room for it, which is when this many events are finished. */
+    /** An audit event beyond the capacity. {@code accepted} completes when {@code finished} events are done, so that there is room for it. */
     private record Admission(long finished, CompletableFuture<@Nullable Void> accepted) {}
 
     private LogQueue() {}
@@ -57,15 +57,15 @@ public final class LogQueue {
         return lease;
     }
 
-    /** Has the log thread run a task that logs a request, unless the queue is full. */
+    /** Queues a task that logs a request. Drops it if the queue is full. */
     public static void addAccess(Runnable event) {
         OF_PROCESS.offer(event, CAPACITY);
     }
 
     /**
-     * Has the log thread run a task that logs an audit event, however full the queue is.
+     * Queues a task that logs an audit event, however full the queue is.
      *
-     * @return completes when the event is within the capacity: at once, or later on the log thread. The source should wait for that
+     * @return completes when the event is within the capacity: at once, or later on the log thread. The caller should wait for that
      */
     public static CompletableFuture<@Nullable Void> addAudit(Runnable event) {
         return OF_PROCESS.put(event);
@@ -106,7 +106,7 @@ public final class LogQueue {
         return added.get() - finished.get();
     }
 
-    /** There is no other place to tell of a failure of the log: the metrics show it. */
+    /** Counts an event that could not be logged. Only the metrics can report such a failure. */
     void countFailure() {
         failures.incrementAndGet();
     }
@@ -122,7 +122,7 @@ public final class LogQueue {
     private CompletableFuture<@Nullable Void> put(Runnable event) {
         CompletableFuture<@Nullable Void> accepted = new CompletableFuture<>();
         if (size() > CAPACITY) {
-            // Before the event, after which the thread looks for it at the latest.
+            // Added before the event, so that the log thread sees the admission at the latest after that event.
             admissions.add(new Admission(added.get() - CAPACITY, accepted));
         } else {
             accepted.complete(null);
@@ -152,7 +152,7 @@ public final class LogQueue {
             thread = next;
             next.start();
         } catch (OutOfMemoryError e) {
-            served.set(false); // There is no thread left. The next event tries again.
+            served.set(false); // No thread can be started. The next event tries again.
         }
     }
 
@@ -166,7 +166,7 @@ public final class LogQueue {
                 writeAll();
             }
             served.set(false);
-            // Sources add an event before they read the flag: this thread sees the event, or they see the flag.
+            // Producers add an event before they read the flag: this thread sees the event, or they see the flag.
         } while (!events.isEmpty() && served.compareAndSet(false, true));
     }
 

@@ -29,7 +29,7 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
         return first;
     }
 
-    /** Joins the items of a family that were recorded one by one. Much faster than to merge them, which compares their labels. */
+    /** Concatenates the items of a family that were recorded one by one. That is much faster than merging, which compares their labels. */
     @Override
     protected List<CollectionResult> families(List<Recording> values) {
         List<CollectionResult> families = new ArrayList<>(values.size());
@@ -93,7 +93,7 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
             return metadata.base();
         }
 
-        /** Gauges that one line of code has created probably read the same kind of object. */
+        /** Groups calls by origin, since gauges that one line of code has created probably read the same kind of object. */
         @Override
         public Object kind() {
             return family instanceof HostFamily host ? host.origin() : family.getClass();
@@ -121,7 +121,7 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
         }
     }
 
-    /** Divides a family with a sample for each item of a list. */
+    /** Splits a family that has one sample for each item of a list into one call for each item. */
     private record ItemsCall(FamilyCall whole, ItemSamples<?> items) implements HostCall<Recording> {
 
         @Override

@@ -113,7 +113,7 @@ public final class JmxRules {
             return add(excludedAttributes, objectName, attributes);
         }
 
-        /** Stops reading an attribute once its value has had a class that gives no samples. The default is true. */
+        /** Stops reading an attribute once it has returned a type that gives no samples. The default is true. */
         public Builder autoExcludeObjectNameAttributes(boolean autoExclude) {
             this.autoExclude = autoExclude;
             return this;

@@ -17,15 +17,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the samples of a family of the host. They are read during the collection, where a call can be left behind: a
- * response that has begun could only be aborted.
+ * Copies the samples of a family of the host. They are read during the collection, where a call that hangs can be abandoned. Once the response has
+ * begun, it could only be aborted.
  *
- * <p>Arrays and lists are copied too, since the host may use them again. Arguments are checked when the copy is read, so
- * a wrong one does not cost the samples that the same call of the cursor has written before.
+ * <p>Arrays and lists are copied too, since the host may reuse them. Arguments are checked when the copy is read, so a wrong one does not discard
+ * the samples that the same call of the cursor has already written.
  */
 final class SampleRecorder implements SampleWriter {
 
-    /** Ends a cursor that never does. */
+    /** The limit that stops an endless cursor. */
     static final int MAX_SAMPLES = 1_000_000;
 
     /** Up to here, a double represents every integer. */

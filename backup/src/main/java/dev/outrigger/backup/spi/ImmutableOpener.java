@@ -28,7 +28,7 @@ record ImmutableOpener(Path file, long bytes) implements ShardFile.Opener, Immut
         try (InputStream in = open()) {
             return FileIdentity.of(file, bytes, FileHeadAndTail.read(in, bytes));
         } catch (IOException e) {
-            return Optional.empty(); // The read that follows reports it.
+            return Optional.empty(); // The read that follows reports the failure.
         }
     }
 

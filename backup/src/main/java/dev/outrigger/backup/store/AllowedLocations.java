@@ -52,7 +52,7 @@ public final class AllowedLocations {
      */
     public Path resolve(FileLocation location) throws IOException {
         Path directory = toRealPath(location);
-        // Also a root below another one: the first write would create it on the wrong disk.
+        // This includes a root below another root: the first write would create it on the wrong disk.
         for (FileLocation root : fileRoots().filter(r -> r.contains(location)).toList()) {
             if (!Files.isDirectory(root.directory())) {
                 throw new StoreException(
@@ -86,7 +86,7 @@ public final class AllowedLocations {
                     throw new LocationNotAllowedException(location, roots);
                 }
                 if (Files.exists(ancestor, LinkOption.NOFOLLOW_LINKS)) {
-                    continue; // It was created in this moment.
+                    continue; // It has just been created.
                 }
                 ancestor = ancestor.getParent();
                 if (ancestor == null) {

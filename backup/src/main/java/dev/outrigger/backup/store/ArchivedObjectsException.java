@@ -8,12 +8,12 @@ public final class ArchivedObjectsException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    /** The error of a job is bounded. */
+    /** Limits the names in the reason, because the error of a job has a maximum length. */
     private static final int MAX_NAMES_IN_REASON = 3;
 
     private final String allNames;
 
-    /** Creates an exception for at least one object. */
+    /** Creates an exception. The list must not be empty. */
     public ArchivedObjectsException(List<ObjectName> names) {
         super(Kind.ARCHIVED, diagnose(firstOf(names)), null);
         this.allNames = join(names);
@@ -37,12 +37,12 @@ public final class ArchivedObjectsException extends StoreException {
         return names.stream().map(ObjectName::value).collect(Collectors.joining(", "));
     }
 
-    /** Returns what {@link #describe} does, with the names of all objects. */
+    /** Returns the text of {@link #describe}, but with the names of all objects. */
     public String describeAll() {
         return diagnose(allNames).text();
     }
 
-    /** The log names all objects. */
+    /** Returns the message for the log, which names all objects. */
     @Override
     public String getMessage() {
         return describeAll();

@@ -5,7 +5,6 @@ public final class ChangedObjectException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Creates an exception that names the object. */
     public ChangedObjectException(ObjectName name) {
         super(
                 Kind.WAIT,

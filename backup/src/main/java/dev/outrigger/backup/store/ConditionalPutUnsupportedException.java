@@ -1,6 +1,6 @@
 package dev.outrigger.backup.store;
 
-/** Thrown if a store cannot write an object only if its name is free. Two backups with one id could then mix. */
+/** Thrown if a store has no conditional writes, which fail if the name is taken. Two backups with one id could then mix. */
 public final class ConditionalPutUnsupportedException extends StoreException {
 
     private static final long serialVersionUID = 1L;
@@ -9,7 +9,6 @@ public final class ConditionalPutUnsupportedException extends StoreException {
     public static final String REMEDY = "Use a store that honours If-None-Match, or set allow-unconditional-store"
             + " (or the application's code: allowUnconditionalStore). With that setting, two nodes that write the same backup id at once can damage it.";
 
-    /** Creates an exception with cause and remedy for clients. */
     public ConditionalPutUnsupportedException(String cause, String remedy) {
         super(Kind.REFUSED, cause, remedy);
     }

@@ -10,7 +10,7 @@ import java.io.Serializable;
  *
  * @param cause one sentence that says what has failed and why
  * @param remedy whole sentences; empty if the cause is a finished message that is only passed on
- * @param denied whether a node meets this failure if it may only read
+ * @param denied whether this is a failure that a node with read-only access gets
  * @param refersToLog whether the remedy promises details in the log, so that the exception must be logged
  */
 public record Diagnosis(String cause, String remedy, boolean denied, boolean refersToLog) implements Serializable {

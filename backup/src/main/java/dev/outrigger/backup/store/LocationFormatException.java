@@ -7,7 +7,7 @@ public final class LocationFormatException extends InvalidValueException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Creates an exception that says what is wrong, without any of the text. */
+    /** Creates an exception. {@code problem} must not quote the text of the location. */
     LocationFormatException(String problem) {
         super("location: " + problem, "file:///absolute/path or s3://bucket/prefix");
     }

@@ -36,7 +36,7 @@ public enum NodePhrase {
         this.inTool = inTool;
     }
 
-    /** Exchanges the phrases in a message. It takes text, since a remedy often reaches the tool inside another message. */
+    /** Replaces the node's phrases with the tool's. It works on text, since a remedy often reaches the tool inside another message. */
     public static String forTool(String message) {
         String text = message;
         for (NodePhrase phrase : values()) {

@@ -5,7 +5,6 @@ public final class ObjectExistsException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Creates an exception that names the object. */
     public ObjectExistsException(ObjectName name) {
         super(
                 Kind.WAIT,

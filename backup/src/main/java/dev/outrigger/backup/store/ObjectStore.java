@@ -36,7 +36,7 @@ public interface ObjectStore extends AutoCloseable {
      */
     ObjectSink create(ObjectName name, long maxBytes) throws IOException;
 
-    /** Begins to write an object as {@link #create(ObjectName, long)} does. The sink repeats those of its requests that it can. */
+    /** Begins to write an object as {@link #create(ObjectName, long)} does. The sink retries failed requests where it can. */
     default ObjectSink create(ObjectName name, long maxBytes, RequestRepeater repeater) throws IOException {
         return create(name, maxBytes);
     }
@@ -45,7 +45,7 @@ public interface ObjectStore extends AutoCloseable {
     @FunctionalInterface
     interface Content {
 
-        /** Writes all of it, and leaves the stream open. */
+        /** Writes the whole content, and leaves the stream open. */
         void writeTo(OutputStream out) throws IOException;
     }
 
@@ -66,7 +66,7 @@ public interface ObjectStore extends AutoCloseable {
     default void force() throws IOException {}
 
     /**
-     * Writes a piece of an incremental backup, whose name must be free. A store that sends it makes no copy.
+     * Writes a piece of an incremental backup, whose name must be free. A remote store sends the content without copying it.
      *
      * @throws ObjectExistsException if an object of that name exists; it was not changed
      */
@@ -101,9 +101,9 @@ public interface ObjectStore extends AutoCloseable {
     /**
      * An object, and how long the store protects it.
      *
-     * @param lockedUntil until when nobody can destroy this version of the object: the end of its retention by Object Lock in compliance
-     *     mode. Empty if it has none, or the caller may not read it
-     * @param expiry the deletion that the store announces, unless the operator has its rule ignored
+     * @param lockedUntil until when nobody can destroy this version of the object: the end of its retention by Object Lock in compliance mode.
+     *     Empty if it has none, or the caller may not read it
+     * @param expiry the deletion that the store announces, unless the operator has chosen to ignore its lifecycle rule
      */
     record Protection(StoredObject object, Optional<Instant> lockedUntil, Optional<Expiry> expiry) {}
 
@@ -217,7 +217,7 @@ public interface ObjectStore extends AutoCloseable {
         return false;
     }
 
-    /** Lists the objects with a prefix whose storage class can be an archive, ascending by name. Only {@link #status} tells whether it is one now. */
+    /** Lists the objects with a prefix that may be archived by their storage class, ascending by name. {@link #status} tells whether they are. */
     default void forEachArchivable(String prefix, Visitor visitor) throws IOException {}
 
     /**
@@ -262,9 +262,9 @@ public interface ObjectStore extends AutoCloseable {
     /**
      * The limits for a job that sends several pieces at once.
      *
-     * @param requests how many it may have open
-     * @param timeout after which one of them may fail
-     * @param readAhead the memory of readers, which gives way to the job
+     * @param requests how many requests the job may have open
+     * @param timeout the time after which a request may fail
+     * @param readAhead the memory for reading ahead, over which the job has priority
      */
     record SendLimits(int requests, Duration timeout, ChunkPool readAhead) {}
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /**
  * A prefix of a bucket, treated like a directory: the prefix {@code a} does not include the key {@code ab/c}.
  *
- * @param bucket the name of a bucket, also by the older rules, which many stores still follow
+ * @param bucket may also follow the older naming rules of S3, which many stores still use
  * @param prefix without a leading or trailing slash; empty for the whole bucket
  */
 public record S3Location(String bucket, String prefix) implements Location {

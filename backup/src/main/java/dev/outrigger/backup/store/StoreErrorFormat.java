@@ -19,12 +19,12 @@ public final class StoreErrorFormat {
 
     private StoreErrorFormat() {}
 
-    /** Promises no recovery, since a wrong address or missing credentials make a job wait too. */
+    /** Returns the error of a waiting job. It does not promise that the store returns: a wrong address or missing credentials cause a wait too. */
     static String encodeWait(String reason) {
         return Sentences.join("Because of an error, " + NOT_AVAILABLE, reason);
     }
 
-    /** Tells whether the error of a job {@linkplain StoreException#describe describes} a failure that can pass. */
+    /** Tells whether the error of a job {@linkplain StoreException#describe describes} a transient failure. */
     public static boolean describesWait(String error) {
         return error.contains(NOT_AVAILABLE) || error.contains(NO_PARTS);
     }
@@ -40,7 +40,7 @@ public final class StoreErrorFormat {
         return error.startsWith(prefix) ? error.substring(prefix.length()) : error;
     }
 
-    /** Returns the failure as if the store had failed the coordinator; empty if the error is of another kind. */
+    /** Decodes a member's error into a store failure of the coordinator. Returns empty if the error is of another kind. */
     public static Optional<StoreException> decodeFromMember(String member, String error) {
         boolean isPermanent = error.startsWith(MEMBER_REFUSED);
         if (!isPermanent && !error.startsWith(MEMBER_WAITS)) {

@@ -19,7 +19,7 @@ public class StoreException extends IOException implements ExpectedFailure {
 
     /** What a failure means for the next attempt. */
     public enum Kind {
-        /** The failure can pass by itself, so a job waits. */
+        /** The failure may be transient, so a job waits. */
         WAIT,
         /** Another attempt fails too, until somebody changes a setting or a permission, or frees space. */
         REFUSED,
@@ -33,7 +33,6 @@ public class StoreException extends IOException implements ExpectedFailure {
     private final Diagnosis diagnosis;
     private final boolean blamesStore;
 
-    /** Creates an exception with the two parts of a {@link Diagnosis}. */
     public StoreException(Kind kind, String cause, String remedy) {
         this(kind, new Diagnosis(cause, remedy), null);
     }
@@ -65,7 +64,7 @@ public class StoreException extends IOException implements ExpectedFailure {
         this.blamesStore = blamesStore;
     }
 
-    /** Returns a failure for which a job waits as for the store, although something else has failed, such as the node's own disk. */
+    /** Returns a failure outside the store, such as one of the node's own disk. A job waits as it does when the store is unavailable. */
     public static StoreException outsideStore(Diagnosis diagnosis, Object place, @Nullable Throwable cause) {
         return new StoreException(Kind.WAIT, diagnosis, false, place, cause);
     }
@@ -98,7 +97,7 @@ public class StoreException extends IOException implements ExpectedFailure {
         return kind == Kind.WAIT;
     }
 
-    /** Returns whether the object of the request may be the cause, so that the store fails for no other. False if the object is archived. */
+    /** Returns whether the failure may affect only the requested object, and not the whole store. False if the object is archived. */
     public boolean mayConcernOneObject() {
         return kind == Kind.REFUSED || getCause() instanceof EOFException;
     }
@@ -110,8 +109,8 @@ public class StoreException extends IOException implements ExpectedFailure {
     }
 
     /**
-     * Converts any failure to the exception that {@link ObjectStore} specifies: an {@link InterruptedIOException} if the thread was
-     * interrupted, else a {@code StoreException}. A failure of which nothing is known can pass.
+     * Converts any failure to the exception that {@link ObjectStore} specifies: an {@link InterruptedIOException} if the thread was interrupted,
+     * else a {@code StoreException}. An unknown failure counts as transient.
      */
     public static IOException of(IOException e) {
         return convert("the store of backups", true, e);

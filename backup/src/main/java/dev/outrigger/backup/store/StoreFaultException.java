@@ -3,8 +3,8 @@ package dev.outrigger.backup.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a store has tried a request and failed, as with a bad sector or the status 500. That may pass. Unlike throttling or a timeout, it
- * may also be the fault of one object.
+ * Thrown if a store has tried a request and failed, as with a bad sector or the status 500. The failure may be transient. Unlike throttling or a
+ * timeout, it may also be the fault of one object.
  */
 public final class StoreFaultException extends StoreException {
 

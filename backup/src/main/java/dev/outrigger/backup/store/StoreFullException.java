@@ -18,7 +18,7 @@ public final class StoreFullException extends StoreException {
                 cause);
     }
 
-    /** Does not advise deleting backups, which fails too: a deletion begins with writing its records. */
+    /** Returns the remedy for a full store. It does not advise deleting backups: a deletion first writes records, so it would fail too. */
     public static String remedyAt(Location location) {
         return (location instanceof S3Location
                         ? "Raise the quota, add space, or expire old versions if the bucket keeps them."

@@ -19,7 +19,6 @@ public final class StoreProbe {
     private final ObjectStore store;
     private final String prefix;
 
-    /** @param owner names the caller */
     public StoreProbe(ObjectStore store, String owner) {
         this.store = store;
         this.prefix = PREFIX + UUID.nameUUIDFromBytes(owner.getBytes(UTF_8)) + "-";
@@ -64,7 +63,7 @@ public final class StoreProbe {
         }
     }
 
-    /** Reads the object too: to read needs other permissions than to write. */
+    /** Checks that a new object is listed and can be read. Reading needs other permissions than writing. */
     private void requireVisible(ObjectName name) throws IOException {
         boolean listed = !store.list(name.value(), "", 1).isEmpty();
         if (store.read(name, 1).isEmpty()) { // Another process with the same owner may have removed it.

@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Derives the health of a cluster from that of its members. For one assessment by one thread. */
+/** Derives the health of a cluster from that of its members. Used once, by one thread. */
 final class ClusterAssessment {
 
     private final List<MemberHealth> problems = new ArrayList<>();
 
-    /** Members whose only problem is impaired shards. They are well if these only miss the replicas of a member that is away. */
+    /** Members whose only problem is impaired shards. They count as healthy if those shards only lack the replicas of a member that is away. */
     private final List<MemberHealth> impaired = new ArrayList<>();
 
     private final List<MemberRow> rows = new ArrayList<>();
 
-    /** The addresses of the peers that are away. */
+    /** The addresses of the peers that are away: they do not answer, or the host reports them as unreachable or gone. */
     private final Set<String> away = new HashSet<>();
 
     private final Map<Integer, String> names = new TreeMap<>();
@@ -28,10 +28,10 @@ final class ClusterAssessment {
     private ShardIds available = ShardIds.NONE;
     private ShardIds lost = ShardIds.NONE;
 
-    /** The shards of members that are away for the host and say that they serve them. */
+    /** The shards that members claim to serve although the host reports those members as away. */
     private ShardIds claimed = ShardIds.NONE;
 
-    /** The greatest number of shards that a member has told; -1 if none has. With 0, no shard tells what a member that is away means for the others. */
+    /** The highest shard total that a member has reported, or -1. If it is 0, shards cannot show how an absent member affects the others. */
     private int totalShards = -1;
 
     /** Whether each member whose sidecar answers has reported its shards. */
@@ -89,7 +89,7 @@ final class ClusterAssessment {
                 peer.refusal()));
     }
 
-    /** Adds a member that is there, and has told its health. */
+    /** Adds a member that is not away and has reported its health. */
     void addAnswer(String address, MemberStatus status, MemberSummary summary) {
         members++;
         rows.add(new MemberRow(address, status, true, Optional.of(summary)));
@@ -105,8 +105,8 @@ final class ClusterAssessment {
     }
 
     /**
-     * Returns the shards that no member serves that answers; none if that cannot be known. A single node may use some of the ids only, and
-     * says itself if its shards are not available.
+     * Returns the shards that no answering member serves, or none if that cannot be known. Returns none for a single node too: it may use only some
+     * of the ids, and it reports unavailable shards itself.
      */
     ShardIds missing(Optional<Integer> total) {
         if (members == 1 || !complete || total.isEmpty() || total.get() > ShardIds.MAX_ID) {
@@ -125,7 +125,7 @@ final class ClusterAssessment {
     /**
      * Returns the health of the cluster.
      *
-     * @param newlyAway the members that have gone so recently that the others may not know yet what their own shards allow now
+     * @param newlyAway the members that went away so recently that the others may not know yet whether their shards still allow a restart
      */
     ClusterHealth result(String self, ShardIds missing, Set<String> newlyAway) {
         impaired.stream()
@@ -137,9 +137,9 @@ final class ClusterAssessment {
     }
 
     /**
-     * Lets a member wait for those of a lower readiness before it goes down. Its shards may allow it, but a member without its disk is no good
-     * replica. Members of the same readiness, for example since all lack the same database, need not wait for each other, since a restart may be
-     * their repair.
+     * Returns the rows, each with the less ready members that it must wait for before it goes down. Its shards may allow a restart, but a member
+     * without its disk is not a usable replica. Equally ready members, such as those that all lack the same database, do not wait for each other,
+     * since a restart may repair them.
      */
     private List<MemberRow> restartOneByOne(Set<String> newlyAway) {
         List<Set<String>> worse = new ArrayList<>();
@@ -151,7 +151,10 @@ final class ClusterAssessment {
                 .toList();
     }
 
-    /** Without shards, members that are away count too, since nothing else tells whether the others can do without one more. */
+    /**
+     * Returns the members that are below a readiness rank or newly away. In a cluster without shards, members that are away count too, since
+     * nothing else tells whether the cluster can lose another member.
+     */
     private Set<String> membersBelow(int rank, Set<String> newlyAway) {
         Set<String> below = new TreeSet<>(newlyAway);
         for (MemberRow row : rows) {

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * The health of the whole cluster, as one member sees it. Immutable.
  *
  * @param self the address of this node
- * @param problems the members that are not well, this one included; those that are away first, by address, then the worst
+ * @param problems the members that are not healthy, this one included; those that are away first, by address, then the worst
  * @param missing the shards that are available on none of the members that answer
  * @param reduced the shards that were open on a member that is away, and are available on another one
  * @param names the names of shards by id, as far as they are known
@@ -33,7 +33,7 @@ public record ClusterHealth(
 
     private static final Comparator<MemberHealth> WORST_FIRST = Comparator.comparing(
                     (MemberHealth member) -> !member.isAway())
-            // What a member that is away says about itself may change all the time.
+            // Ignores the health that an away member reports, which may change all the time.
             .thenComparing(member -> member.isAway() ? OverallStatus.ERROR : member.health())
             .thenComparing(MemberHealth::address);
 
@@ -52,7 +52,7 @@ public record ClusterHealth(
         return rows.stream().filter(row -> row.address().equals(address)).findFirst();
     }
 
-    /** Returns the problem of a member; empty if it is well. */
+    /** Returns the problem of a member; empty if it is healthy. */
     public Optional<MemberHealth> problemOf(String address) {
         return problems.stream().filter(each -> each.address().equals(address)).findFirst();
     }
@@ -70,7 +70,7 @@ public record ClusterHealth(
         return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
     }
 
-    /** Returns the same health with what this node says about itself now, since the rest may be a second old. */
+    /** Returns a copy with the current summary of this node, since this assessment may be a second old. */
     public ClusterHealth withOwn(MemberSummary current) {
         return ownRow().filter(row -> !row.summary().equals(Optional.of(current)))
                 .map(row -> with(row.withSummary(current), current))
@@ -101,7 +101,7 @@ public record ClusterHealth(
         return problems.isEmpty() ? OverallStatus.HEALTHY : OverallStatus.UNKNOWN;
     }
 
-    /** Tells whether this node is among the members that are not well. */
+    /** Tells whether this node is among the members that have a problem. */
     public boolean includesSelf() {
         return problemOf(self).isPresent();
     }

@@ -28,10 +28,10 @@ public final class ClusterHealthCheck implements HealthCheck {
     public static final CheckOptions OPTIONS =
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(1));
 
-    /** A shard that moves is open on no member for a moment, as far as the others know. */
+    /** How long a shard must be missing before it is reported. A shard that moves briefly seems to be open on no member. */
     static final long MISSING_NANOS = Duration.ofSeconds(4).toNanos();
 
-    /** Longer than it takes until each member has asked its host again, and has told the others what its shards allow. */
+    /** How long a member counts as newly away. By then, all others have polled their hosts and reported whether their shards allow a restart. */
     static final long NEWLY_AWAY_NANOS = Duration.ofSeconds(12).toNanos();
 
     private final Supplier<Optional<ClusterState>> state;
@@ -47,7 +47,7 @@ public final class ClusterHealthCheck implements HealthCheck {
     /** Used by the check's thread only. */
     private long suspectedSince;
 
-    /** Since when each member has been away that is. Used by the check's thread only. */
+    /** The time at which each absent member went away. Used by the check's thread only. */
     private final Map<String, Long> awaySince = new HashMap<>();
 
     /** The shards that have been missing for long enough. Used by the check's thread only. */

@@ -73,7 +73,7 @@ public final class Connectivity {
     /**
      * Starts the checks of all probes that are not required. The monitor must have been started.
      *
-     * @param credentials what this node shows its peers
+     * @param credentials authenticate this node to its peers
      * @param monitor runs the checks of the required probes already
      */
     public static Connectivity start(

@@ -51,7 +51,7 @@ public record MemberDetails(
         return new MemberDetails(
                 ready,
                 json.optionalBoolean("takes_traffic")
-                        .orElse(true), // An older version does not tell, and holds no other back.
+                        .orElse(true), // Older versions omit it, and must not delay restarts of others.
                 Math.toIntExact(json.longValue("leading")),
                 json.optionalBoolean("shards_allow_restart"),
                 json.objects("problems").stream().map(MemberProblem::read).toList(),

@@ -23,13 +23,13 @@ public record MemberHealth(
         Optional<ShardIds> shards,
         Optional<PeerFault> fault) {
 
-    /** Returns the health of a member that is there, and has told it. */
+    /** Returns the health of a member that is not away and has reported its health. */
     static MemberHealth of(String address, MemberStatus status, MemberSummary summary) {
         Optional<ShardIds> impaired = summary.shards().map(ShardSummary::impaired);
         return new MemberHealth(address, status, true, summary.health(), summary.message(), impaired, Optional.empty());
     }
 
-    /** Tells whether the host says that a member is away, which counts more than an answer of its sidecar. */
+    /** Tells whether the host says that a member is away, which has priority over an answer of its sidecar. */
     static boolean isAway(MemberStatus status) {
         return status == MemberStatus.UNREACHABLE || status.isGone();
     }
@@ -39,7 +39,7 @@ public record MemberHealth(
         return !answers || isAway(status);
     }
 
-    /** Returns what follows the name of a member that does not answer. */
+    /** Returns "does not answer", with the cause if it is known. The caller puts the member's name before it. */
     public String silence() {
         return fault.map(PeerFault::asSilence).orElse("does not answer");
     }

@@ -40,7 +40,7 @@ public record MemberProblem(String reason, String message, String action, String
         link = link.length() > MAX_NAME_LENGTH || DetailSanitizer.isScript(link) ? "" : link;
     }
 
-    /** Creates a problem of which it is not known when it began. */
+    /** Creates a problem whose start time is unknown. */
     public MemberProblem(String reason, String message, String action, String link) {
         this(reason, message, action, link, Optional.empty());
     }
@@ -69,12 +69,11 @@ public record MemberProblem(String reason, String message, String action, String
         return isGate() && reason.matches("gate:(maintenance|outrigger-maintenance(-[0-9]+)?)");
     }
 
-    /** Returns this problem with another beginning. */
     public MemberProblem withSince(Optional<Since> newSince) {
         return new MemberProblem(reason, message, action, link, newSince);
     }
 
-    /** Returns a problem that the sidecar itself knows. */
+    /** Returns a problem with a built-in reason and its standard action. */
     public static MemberProblem of(BuiltInReason reason, String message) {
         return new MemberProblem(reason.label(), message, reason.action(), "");
     }
@@ -90,7 +89,7 @@ public record MemberProblem(String reason, String message, String action, String
                 .optional("since_exact", JsonSchema.bool());
     }
 
-    /** Returns what is wrong on a node: why it is not ready, and then what else is not well. */
+    /** Returns the first problems of a node: why it is not ready, and then what degrades it. */
     public static List<MemberProblem> in(HealthReport report) {
         return reasons(report).stream()
                 .limit(MAX_PROBLEMS)
@@ -98,7 +97,7 @@ public record MemberProblem(String reason, String message, String action, String
                 .toList();
     }
 
-    /** Returns the reasons of all problems of a node, in the same order. */
+    /** Returns the reason codes of all problems of a node, in the order of {@link #in}. */
     public static Set<String> reasons(HealthReport report) {
         Set<String> reasons = new LinkedHashSet<>(report.reasons());
         for (CheckReport check : report.checks()) {
@@ -120,7 +119,6 @@ public record MemberProblem(String reason, String message, String action, String
                 explanation.link().map(URI::toString).orElse(""));
     }
 
-    /** Writes the fields. */
     public void write(JsonWriter json) {
         json.field("reason", reason)
                 .field("message", message)
@@ -135,7 +133,7 @@ public record MemberProblem(String reason, String message, String action, String
                 json.string("message"),
                 json.string("action"),
                 json.string("link"),
-                json.optionalString("since") // An older version does not tell.
+                json.optionalString("since") // Older versions omit it.
                         .map(time -> new Since(
                                 Instant.parse(time),
                                 json.optionalBoolean("since_exact").orElse(false))));

@@ -97,7 +97,7 @@ public record PeerFault(String cause, String action) {
         };
     }
 
-    /** Returns what follows the name of a peer that does not answer. */
+    /** Returns "does not answer" with the cause. The caller puts the peer's name before it. */
     String asSilence() {
         return "does not answer, because " + cause;
     }

@@ -6,10 +6,9 @@ import java.util.List;
 /** A set of shard ids. Its text consists of ids and ranges in ascending order: {@code 0-41,50}. Immutable. */
 public final class ShardIds {
 
-    /** The highest id of a set, which therefore takes 128 KiB at most. */
+    /** The highest allowed id. It limits a set to 128 KiB. */
     static final int MAX_ID = (1 << 20) - 1;
 
-    /** The empty set. */
     public static final ShardIds NONE = new ShardIds(new BitSet());
 
     private final BitSet ids;
@@ -78,7 +77,6 @@ public final class ShardIds {
         return ids.get(id);
     }
 
-    /** Returns how many ids there are. */
     public int count() {
         return ids.cardinality();
     }
@@ -88,7 +86,6 @@ public final class ShardIds {
         return count == 1 ? "1 shard" : count + " shards";
     }
 
-    /** Tells whether there is no id. */
     public boolean isEmpty() {
         return ids.isEmpty();
     }

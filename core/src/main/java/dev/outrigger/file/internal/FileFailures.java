@@ -11,8 +11,8 @@ public final class FileFailures {
     private FileFailures() {}
 
     /**
-     * Returns a failure with its path. The {@linkplain FileSystemException#getReason reason} stays without it, for clients. A failure of
-     * a special type, such as an interrupt, is returned as it is.
+     * Adds the path to a failure. The {@linkplain FileSystemException#getReason reason}, which clients see, does not get the path. A subclass of
+     * {@code IOException}, such as that for an interrupt, is returned unchanged.
      */
     public static IOException at(Path path, IOException failure) {
         return at(path.toString(), failure);
@@ -28,7 +28,7 @@ public final class FileFailures {
         return named;
     }
 
-    /** Returns a message with cause and remedy for the operator. It quotes an error for which we have no words, so never send it to a client. */
+    /** Returns a message with cause and remedy for the operator. It quotes the exception if the cause is unknown, so never send it to a client. */
     public static String explain(String whatFailed, IOException failure) {
         IoCause cause = IoCause.of(failure);
         return cause.explain(whatFailed) + (cause == IoCause.UNKNOWN ? " [" + failure + "]" : "");

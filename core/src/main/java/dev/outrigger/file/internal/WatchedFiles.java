@@ -50,11 +50,7 @@ public final class WatchedFiles<T> implements WatchedResource {
         this.currentDigest = currentDigest;
     }
 
-    /**
-     * Parses the content of files.
-     *
-     * @param <T> the type of the value
-     */
+    /** Parses the content of files. */
     @FunctionalInterface
     public interface Parser<T> {
 

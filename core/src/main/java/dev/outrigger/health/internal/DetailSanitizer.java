@@ -57,7 +57,7 @@ public final class DetailSanitizer {
             }
             copy.put(text(entry.getKey()), entry.getValue());
         }
-        // All names are counted first, so that a long list does not displace those after it.
+        // All keys count towards the limit first, so that a long list does not displace the entries after it.
         for (Map.Entry<String, @Nullable Object> entry : copy.entrySet()) {
             entry.setValue(value(entry.getValue()));
         }
@@ -84,7 +84,7 @@ public final class DetailSanitizer {
         }
         try {
             return copyOf(source.getClass().isArray() ? elements(source) : source);
-        } catch (Throwable e) { // The host's list, map or number.
+        } catch (Throwable e) { // The host's list, map or number may throw anything.
             return unreadable(source, e);
         }
     }
@@ -152,7 +152,7 @@ public final class DetailSanitizer {
         return source.doubleValue();
     }
 
-    /** The methods of a subclass are code of the host, which must not run when the report is encoded. */
+    /** Copies a number. It may be of a subclass, whose methods are host code and must not run when the report is encoded. */
     private static BigInteger plain(BigInteger number) {
         return new BigInteger(number.toByteArray());
     }

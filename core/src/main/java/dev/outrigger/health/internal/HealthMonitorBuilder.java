@@ -68,12 +68,12 @@ public final class HealthMonitorBuilder {
         return this;
     }
 
-    /** Adds a check whose name the library has chosen. It gives way to a check of the host with that name. */
+    /** Adds a check whose name the library has chosen. It is renamed if the host has a check with that name. */
     public HealthMonitorBuilder libraryCheck(String name, CheckOptions options, HealthCheck check) {
         return check(name, options, new LibraryCheck(check));
     }
 
-    /** Tells whether the library has added a check with a name that gives way. */
+    /** Tells whether the library has added a check of its own under this name. */
     public boolean hasLibraryCheck(String name) {
         return checks.hasOfLibrary(name);
     }
@@ -93,7 +93,7 @@ public final class HealthMonitorBuilder {
         return this;
     }
 
-    /** Sets where the checks and gates that give way are recorded. Default: only in the log. */
+    /** Sets where to record the library's checks and gates that are renamed because the host uses their names. Default: only in the log. */
     public HealthMonitorBuilder names(LibraryNames newNames) {
         names = requireNonNull(newNames, "names");
         return this;

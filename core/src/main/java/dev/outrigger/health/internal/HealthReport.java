@@ -40,7 +40,7 @@ public record HealthReport(
         return new HealthReport(
                 0,
                 Instant.EPOCH,
-                Duration.ofMinutes(1), // So long it takes until a monitor counts as dead.
+                Duration.ofMinutes(1), // A monitor counts as dead after this time.
                 Lifecycle.RUNNING,
                 true,
                 MonitorState.DEAD,
@@ -50,7 +50,6 @@ public record HealthReport(
                 new TrafficRule(CheckScope.LOCAL, true));
     }
 
-    /** Returns the check with the given name, if there is one. */
     public Optional<CheckReport> check(String name) {
         return checks.stream().filter(check -> check.name().equals(name)).findFirst();
     }

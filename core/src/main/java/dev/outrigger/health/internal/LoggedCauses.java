@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Finds the checks whose status is the same, but whose cause is no longer the one in the log.
+ * Finds the checks that must be logged again, because their cause has changed while their status has not.
  *
- * <p>A message may differ in each call. So new words are logged with a backoff, and new numbers only after the longest
+ * <p>A message may differ in each call. So a change of wording is logged with a backoff, and a change of numbers alone only after the longest
  * delay. Guarded by the lock of the monitor.
  */
 final class LoggedCauses {
@@ -28,7 +28,7 @@ final class LoggedCauses {
      */
     private record Line(CheckStatus status, String cause, Duration uptime, Duration delay) {}
 
-    /** Returns the new causes that are due, and counts them as logged. Must see each report. */
+    /** Returns the changed causes that should be logged now, and counts them as logged. Must be called with every report. */
     List<Transition> takeDue(HealthReport report) {
         List<Transition> due = new ArrayList<>();
         for (CheckReport check : report.checks()) {
@@ -64,7 +64,7 @@ final class LoggedCauses {
         return true;
     }
 
-    /** A result that {@code fall} or {@code rise} still holds back is not the cause of the status. */
+    /** Tells whether the last result has not changed the status yet because of {@code fall} or {@code rise}. It is then not the status's cause. */
     private static boolean isAboutToChange(CheckReport check) {
         return check.last().isPresent()
                 && check.last().get().isPassing() != check.status().isPassing();

@@ -65,7 +65,7 @@ public final class MonitoredGate implements ReadinessGate {
         }
     }
 
-    /** Says that the library has chosen the name, so that it gives way to a gate of the host with that name. */
+    /** Marks the name as chosen by the library, so that this gate is renamed if the host has a gate with that name. */
     public synchronized void markAsLibraryGate() {
         state = state.ofLibrary(declaredName);
     }

@@ -5,6 +5,6 @@ import dev.outrigger.health.HealthCheck;
 /** A check of the library that knows when its result changes, so that the change shows before the next interval. */
 public interface NotifyingCheck extends HealthCheck {
 
-    /** Replaces the listener. Any thread may call the listener, which has the check called as soon as possible. */
+    /** Replaces the listener. Any thread may call the listener, and the monitor then runs the check as soon as possible. */
     void watch(Runnable onChange);
 }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *                   overdue ── ended ──▶ idle, the result is discarded
  * </pre>
  *
- * <p>An overdue call is hung. After one that was only late, the next is hung when it has also exceeded an interval, so that a slow component does
- * not change its status with each call.
+ * <p>An overdue call counts as hung. But if the previous call returned late, it counts as hung only after one more interval, so that a slow
+ * component does not change its status with each call.
  *
  * <p>Guarded by the lock of the monitor.
  */
@@ -55,7 +55,7 @@ final class ScheduledCheck implements CallSchedule {
 
     private List<String> stack = List.of();
 
-    /** Elapsed time at which the next call starts: after a long pause at once, since the last result is as old as the pause. */
+    /** Elapsed time at which the next call starts. After a long JVM pause it is due at once, since the last result is as old as the pause. */
     private long dueAt;
 
     /** Active time at which the running call counts as one more failure. */
@@ -132,7 +132,7 @@ final class ScheduledCheck implements CallSchedule {
         return call == null ? clock.activeNanos() + dueAt - clock.elapsedNanos() : failAt;
     }
 
-    /** Returns the nanoseconds after which {@link #advance} must be called for the sake of the grace. */
+    /** Returns the nanoseconds after which {@link #advance} must be called to update the liveness grace period. */
     long untilGraceChanges() {
         return grace == null ? Long.MAX_VALUE : grace.untilNextUpdate(clock.elapsedNanos());
     }
@@ -254,7 +254,7 @@ final class ScheduledCheck implements CallSchedule {
         return failed(FailureCode.TIMEOUT, message, clock.instant(), duration);
     }
 
-    /** The usual actions are about the code of the check, which has not run. */
+    /** Sets the action for a call that got no thread. The usual actions are about the code of the check, which has not run. */
     private static CheckOutcome withoutThread(CheckOutcome outcome) {
         HealthResult result = outcome.result()
                 .withAction(

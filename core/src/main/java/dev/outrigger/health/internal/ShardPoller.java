@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the shard provider every second and after each signal of the host, one call at a time. The result of a late
- * call is still used, with its real age, since old states are better than none.
+ * Polls the shard provider every second and after each signal of the host, one call at a time. The result of a late call is still used, with its
+ * real age, since old states are better than none.
  *
- * <p>Most polls return at once and find nothing new. So after a quick poll, the monitor does not wait for the next one: that wakes it only
- * if something has changed.
+ * <p>Most polls return at once and find nothing new. So after a quick poll, the monitor does not wait for the next one: that poll wakes the monitor
+ * only if something has changed.
  *
  * <p>Guarded by the lock of the monitor, except for the volatile fields.
  */
@@ -32,7 +32,7 @@ final class ShardPoller implements CallSchedule {
 
     private static final long QUICK = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** The least time left to a call that the monitor finds running. While it slept, it could not tell a pause of the JVM from a slow call. */
+    /** The minimum time left for a call that the monitor finds running when it wakes. Asleep, it could not tell a JVM pause from a slow call. */
     private static final long MIN_AWAITED = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final List<IsolatedObserver> observers = new CopyOnWriteArrayList<>();
@@ -48,10 +48,10 @@ final class ShardPoller implements CallSchedule {
     /** Whether the monitor waits for the end of the running call, or else of the next one. */
     private volatile boolean awaited = true;
 
-    /** Whether the call has found the same states as the one before. Used by one call after the other. */
+    /** Whether the call has found the same states as the one before. The calls that use it never overlap. */
     private volatile boolean unchanged;
 
-    /** Whether the provider has the change listener. Used by one call after the other. */
+    /** Whether the provider has the change listener. The calls that use it never overlap. */
     private boolean subscribed;
 
     private @Nullable TimedCall<ShardPollResult> call;
@@ -125,7 +125,7 @@ final class ShardPoller implements CallSchedule {
         return overdue ? clock.activeNanos() + INTERVAL : failAt;
     }
 
-    /** Tells whether a call runs for whose end the monitor waits. */
+    /** Tells whether a call is running and the monitor is waiting for it to end. */
     boolean isAwaited() {
         return call != null && awaited;
     }
@@ -200,7 +200,7 @@ final class ShardPoller implements CallSchedule {
         return result;
     }
 
-    /** Counts elapsed time: after a long pause the next call starts at once, since the last states are as old as the pause. */
+    /** Returns the elapsed time until the next call. After a long JVM pause it is due at once, since the last states are as old as the pause. */
     private long untilDue() {
         return due ? 0 : startedElapsedAt + (signalled ? MIN_INTERVAL : INTERVAL) - clock.elapsedNanos();
     }

@@ -69,7 +69,7 @@ final class TransitionHistory {
                     VerdictExplanation.notHealthy(after, true)));
         }
         if (before.isReady() && !after.isReady()) {
-            // A drain is on purpose.
+            // A drain is intended, so it gets no warning.
             Level level = after.reasons().equals(List.of("draining")) ? Level.INFO : Level.WARN;
             found.add(change(
                     after,
@@ -86,7 +86,10 @@ final class TransitionHistory {
         return found;
     }
 
-    /** Also adds new reasons of a refusal. Otherwise a node that starts or becomes ready with a broken shard would only say that it is ready. */
+    /**
+     * Adds a transition if the node begins or ceases to take traffic, or refuses it for new reasons. Without the last case, a node that starts or
+     * becomes ready with a broken shard would only say that it is ready.
+     */
     private static void addTraffic(List<Transition> found, HealthReport before, HealthReport after) {
         String from = before.takesTraffic() ? ACCEPTED : REFUSED;
         if (after.takesTraffic()) {
@@ -106,13 +109,13 @@ final class TransitionHistory {
         }
     }
 
-    /** Describes the refusal with which a node starts, since a gate can stay closed for long. Codes suffice, and texts would slow the start. */
+    /** Says why a starting node refuses traffic, since a gate can stay closed for long. Uses only codes, as full texts would slow the start. */
     static Transition ofStart(HealthReport report) {
         String why = String.join(", ", report.trafficReasons());
         return change(report, Level.INFO, TRAFFIC, "unknown", REFUSED, why, why);
     }
 
-    /** Leaves out what each start has: the time until the gates open, and until the first results are there. */
+    /** Returns the reasons to refuse traffic, except those of every start: gates that have not opened yet, and missing first results. */
     private static List<String> knownTrafficReasons(HealthReport report) {
         if (!report.started()) {
             return List.of();
@@ -158,7 +161,7 @@ final class TransitionHistory {
         };
     }
 
-    /** Many a component is degraded while the node starts or stops, which is no reason for a warning. */
+    /** Returns INFO while the node starts or stops, because many components are normally degraded then. */
     private static Level levelOfDegraded(HealthReport report) {
         return report.started() && !report.isDraining() ? Level.WARN : Level.INFO;
     }

@@ -65,8 +65,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
 
     /** Explains the status of a check that is not healthy. An action of the host has priority, unless a pause excuses the check. */
     public static VerdictExplanation of(CheckReport check) {
-        if (check.excusedBy()
-                .isPresent()) { // The usual advice for a liveness check is a restart, which would end the job.
+        if (check.excusedBy().isPresent()) { // The usual advice, a restart, would end the job.
             return new VerdictExplanation(
                     Sentences.join(
                             describe(check),
@@ -154,7 +153,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         return new VerdictExplanation(message, Optional.of(action), Optional.empty());
     }
 
-    /** Only {@link BuiltInReason#SHARDS} advises a restore, so it is for shards that are known not to be open. */
+    /** Chooses the reason for a shard problem. Only {@link BuiltInReason#SHARDS} advises a restore, so it is for shards known not to be open. */
     private static BuiltInReason cause(ShardReport shards) {
         if (shards.counts().isEmpty()) {
             return shards.fault().isPresent() ? BuiltInReason.SHARD_PROVIDER : BuiltInReason.STARTING;
@@ -175,7 +174,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         return link.map(value -> append(text, ". ", "See " + value)).orElse(text);
     }
 
-    /** A sentence needs no separator after its end. */
+    /** Joins two texts. Uses a space instead of the separator if the first text ends a sentence. */
     private static String append(String text, String separator, String next) {
         boolean hasEnd = text.endsWith(".") || text.endsWith("!") || text.endsWith("?");
         return text + (hasEnd ? " " : separator) + next;

@@ -169,7 +169,7 @@ public final class BearerAuth implements Authenticator {
         return Optional.of(credentials.substring(start));
     }
 
-    /** Splits at the last colon: no token has one, whereas the name of a token, which is the obvious user name, may. */
+    /** Returns the password of Basic credentials. Splits at the last colon: a token has none, but its name, the obvious user name, may. */
     private static Optional<String> passwordOf(String base64) {
         try {
             String userAndPassword = new String(Base64.getDecoder().decode(base64), ISO_8859_1);

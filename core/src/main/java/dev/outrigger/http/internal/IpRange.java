@@ -77,7 +77,7 @@ public record IpRange(IpAddress first, int prefixLength) {
         return first.isV4() == address.isV4() && first.hasSamePrefix(mappedPrefixLength(first, prefixLength), address);
     }
 
-    /** Returns the prefix length within the 128 bits that IPv4 addresses have too. */
+    /** Converts a prefix length to the 128-bit form in which IPv4 addresses are stored too. */
     private static int mappedPrefixLength(IpAddress first, int bits) {
         return first.isV4() ? MAPPED_PREFIX_LENGTH + bits : bits;
     }

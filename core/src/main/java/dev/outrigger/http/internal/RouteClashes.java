@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Moves the routes of the library whose paths the host has. {@link RouteTable} refuses the clashes that remain. */
+/** Moves routes of the library to other paths if the host uses their paths. {@link RouteTable} refuses the clashes that remain. */
 public final class RouteClashes {
 
     private RouteClashes() {}
@@ -58,8 +58,8 @@ public final class RouteClashes {
     }
 
     /**
-     * Like {@link #resolve}, for what the host has made of its result. A route stays the library's as long as it has its method, path and
-     * summary, since a wrapper is another instance.
+     * Resolves clashes again after the host has edited the result of {@link #resolve}. The library's routes are recognized by method, path and
+     * summary, because a route that the host has wrapped is another instance.
      */
     public static List<Route> resolveEdited(
             List<Route> before, List<Route> edited, List<Route> ofHost, LibraryNames names) {
@@ -76,7 +76,7 @@ public final class RouteClashes {
 
     /**
      * Tells whether another path is the same, is ambiguous with this one, or would get some of its requests. A more general one, such as
-     * {@code /api/v1/{table}}, is no obstacle: it lives beside the fixed routes in the same way.
+     * {@code /api/v1/{table}}, is no clash: it coexists with this path as it does with the fixed routes.
      */
     private static boolean isTaken(PathTemplate path, List<PathTemplate> others) {
         for (PathTemplate other : others) {

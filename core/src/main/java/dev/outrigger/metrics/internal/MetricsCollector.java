@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Collects the families of several sources. A {@linkplain HostCall call} that throws or hangs costs only its own families.
+ * Collects the families of several sources. A {@linkplain HostCall call} that throws or hangs loses only its own families.
  *
  * <p>A family is left out if its name is invalid, or if an earlier family or one of its samples has the same name. Each loss is counted in
  * {@code …_scrape_errors_total}, which is the first family of every scrape, and logged when it starts and when it ends.
@@ -47,7 +47,7 @@ public final class MetricsCollector {
     private MetricsCollector(String prefix, List<? extends MetricsSource> sources) {
         Map<String, Integer> used = new HashMap<>();
         for (MetricsSource source : sources) {
-            // If two shared a name, the success of one would count as that of the other.
+            // Makes names unique. Otherwise the success of one source would count for another with the same name.
             String name = source.name();
             int number = used.merge(name, 1, Integer::sum);
             sourceNames.add(number == 1 ? name : name + "-" + number);
@@ -72,7 +72,7 @@ public final class MetricsCollector {
         return snapshot(calls.stream().map(CollectionRun::runHere).toList());
     }
 
-    /** Returns a collection that the caller gives threads and ticks. */
+    /** Begins a collection. The caller supplies its threads, and calls {@link CollectionRun#tick} regularly. */
     public CollectionRun begin(NameFilter filter, Duration budget, LongSupplier nanoTime) {
         return new CollectionRun(calls, filter, budget, nanoTime);
     }

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Writes an object into a directory. Can repeat only the link: after a failed write, the system may have dropped earlier ones too. */
+/** Writes an object into a directory. Retries only the final hard link: after a failed write, the system may have dropped earlier data too. */
 final class DirectorySink extends ObjectSink {
 
     private final ObjectName name;
@@ -53,8 +53,8 @@ final class DirectorySink extends ObjectSink {
     }
 
     /**
-     * A cleanup removes the files of an attempt that has lost its lock, and no wait brings them back. On an unmounted disk they only seem
-     * to be gone, but the repeater does not try again before the disk is back.
+     * Gives the file its final name. If the file is missing on a retry, the upload is lost: a cleanup removes the files of an attempt that has lost
+     * its lock. An unmounted disk also makes files seem missing, but the repeater does not retry before the disk is back.
      */
     private StoredObject link(boolean again) throws IOException {
         Diagnosis gone = new Diagnosis(

@@ -51,10 +51,10 @@ import java.util.stream.Collectors;
  */
 public final class DirectoryStore implements ReportingStore {
 
-    /** The directory may be on a network file system. */
+    /** Requests run in parallel because the directory may be on a network file system. */
     static final int PARALLEL_REQUESTS = 16;
 
-    /** How many names a listing keeps: at most a sixteenth of the heap. The directory is read again for each such part. */
+    /** How many names a listing holds at once: at most a sixteenth of the heap. The directory is read again for each batch of names. */
     private static final int NAMES_IN_MEMORY =
             (int) Math.max(20_000, Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 16 / 150));
 
@@ -67,7 +67,7 @@ public final class DirectoryStore implements ReportingStore {
         this(location, roots, DirectoryStore::revalidate);
     }
 
-    /** For a test, which plays the cache of a network file system. */
+    /** For tests that simulate the cache of a network file system. */
     DirectoryStore(FileLocation location, AllowedLocations roots, Consumer<Path> revalidation) {
         this(location, roots, revalidation, () -> {});
     }
@@ -309,7 +309,7 @@ public final class DirectoryStore implements ReportingStore {
         return call(Access.READ, () -> {
             forEachFile(directory(), "", file -> {
                 if (children.size() < limit && Files.isDirectory(file)) {
-                    // A URI has the bytes of the name in every locale.
+                    // Uses a URI, because it preserves the bytes of the name in every locale.
                     Location.tryParse(location.directory()
                                     .resolve(file.getFileName())
                                     .toUri()

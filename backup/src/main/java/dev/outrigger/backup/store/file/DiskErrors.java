@@ -29,7 +29,7 @@ import java.util.UUID;
  */
 public final class DiskErrors {
 
-    /** More than a file system keeps in the inode of a file. */
+    /** The size of a test write. It is more than a file system can keep in the inode of a file. */
     private static final int TRIAL_BYTES = 16 << 10;
 
     private DiskErrors() {}
@@ -44,15 +44,15 @@ public final class DiskErrors {
         return isFull(e) || tryWrite(directory) == Trial.NO_DATA;
     }
 
-    /** How far a trial write into a directory has got. */
+    /** How far a test write into a directory got. */
     enum Trial {
         NO_FILE,
-        /** An empty file, but no content: that is how a quota shows. */
+        /** The file was created, but its content could not be written. An exhausted quota has this effect. */
         NO_DATA,
         DATA
     }
 
-    /** Writes a file that has no name once it is open. */
+    /** Writes a test file, which is unlinked as soon as it is open. */
     static Trial tryWrite(Path directory) {
         Path trial = directory.resolve(".outrigger-trial-" + UUID.randomUUID());
         Trial reached = Trial.NO_FILE;
@@ -69,7 +69,7 @@ public final class DiskErrors {
         }
     }
 
-    /** What has failed. */
+    /** The kind of operation that has failed. */
     enum Access {
         READ("read"),
         WRITE("write to"),
@@ -91,7 +91,7 @@ public final class DiskErrors {
         Path directory = existingPartOf(location.directory());
         String failure = "Cannot " + access.label + " " + placeOf(e, access, location, directory);
         if (isFull(e) || (access == Access.WRITE && isFull(e, directory))) {
-            // The trial alone cannot tell why the disk takes no data.
+            // The test write alone cannot tell why the disk accepts no data.
             IoCause cause = IoCause.of(e);
             String clause = cause == IoCause.UNKNOWN ? "the disk is full, or a quota is used up" : cause.clause();
             return new StoreFullException(failure + ": " + clause, location, e);
@@ -113,13 +113,13 @@ public final class DiskErrors {
         return new StoreFaultException(Diagnosis.of(failure, IoCause.of(e)), location.directory(), e);
     }
 
-    /** Java has a question mark for a user without a name, as in many containers. */
+    /** Returns a sentence that names the user of the process. Java reports "?" for a user without a name, as in many containers. */
     private static String user() {
         String name = System.getProperty("user.name", "?");
         return name.equals("?") ? "" : "That user is " + name + ".";
     }
 
-    /** Returns what somebody must change, if the failure cannot pass by itself. */
+    /** Returns the cause if the failure lasts until somebody corrects it. Returns empty if it may be transient. */
     private static Optional<IoCause> obstacle(IOException e, Access access, Path existing) {
         if (e instanceof AccessDeniedException) {
             return Optional.of(IoCause.DENIED);
@@ -127,7 +127,7 @@ public final class DiskErrors {
         if (Files.isRegularFile(existing)) {
             return Optional.of(IoCause.NOT_DIRECTORY);
         }
-        // A directory that cannot be read either may be on a disk that comes back.
+        // If the directory is unreadable too, its disk may be only temporarily unavailable.
         return access != Access.READ && Files.isReadable(existing) && !Files.isWritable(existing)
                 ? Optional.of(IoCause.of(e) == IoCause.DENIED ? IoCause.DENIED : IoCause.READ_ONLY)
                 : Optional.empty();
@@ -162,7 +162,7 @@ public final class DiskErrors {
     /** Returns the name of the object that has failed, unless the directory itself has. */
     private static Optional<String> nameIn(Path directory, IOException e) {
         String file = e instanceof FileSystemException system ? String.valueOf(system.getFile()) : "";
-        // Not by way of a Path, which refuses a text that the locale cannot encode.
+        // Does not use Path, which rejects text that the locale cannot encode.
         String name = file.substring(file.lastIndexOf('/') + 1);
         try {
             return file.equals(directory.toRealPath() + "/" + name)

@@ -50,7 +50,7 @@ final class TemporaryFile implements Closeable {
         return create(directory, name, () -> {});
     }
 
-    /** Creates the file for a test, which acts when the file has both names. */
+    /** For tests: {@code afterLink} runs while the file has both its temporary and its final name. */
     static TemporaryFile create(Path directory, ObjectName name, Runnable afterLink) throws IOException {
         Path path = directory.resolve(nameFor(name.value()));
         FileChannel channel = FileModes.inShared(directory).withReadOnlyFiles().createFile(path);
@@ -85,10 +85,10 @@ final class TemporaryFile implements Closeable {
      * @throws ConditionalPutUnsupportedException if the file system has no hard links; a rename would replace an existing file
      */
     boolean linkTo(Path target) throws IOException {
-        isLinked = isLinked || link(target); // A call can follow one that has failed after the link.
+        isLinked = isLinked || link(target); // An earlier call may have failed after it created the link.
         if (isLinked) {
             afterLink.run();
-            Files.deleteIfExists(path); // A cleanup that finds the object may be faster.
+            Files.deleteIfExists(path); // A cleanup that finds the object may have deleted this name already.
             DurableFile.forceDirectory(directory);
         }
         return isLinked;
@@ -114,7 +114,7 @@ final class TemporaryFile implements Closeable {
         return true;
     }
 
-    /** Tells whether the directory takes files, but no second link to this one either. */
+    /** Tells whether the file system lacks hard links: a test write succeeds, but a link under another name fails for the same reason. */
     private boolean hasNoHardLinks(FileSystemException failure) throws IOException {
         if (DiskErrors.isFull(failure) || DiskErrors.tryWrite(directory) != DiskErrors.Trial.DATA) {
             return false;
@@ -129,7 +129,7 @@ final class TemporaryFile implements Closeable {
         return false;
     }
 
-    /** The longest name of an object leaves room for only 15 digits. */
+    /** Returns a random temporary name. It has 16 hex digits, or 15 if the name of the object has the maximum length. */
     private static String nameFor(String object) {
         String start = "." + object + "."
                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());

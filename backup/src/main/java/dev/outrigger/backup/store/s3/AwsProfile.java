@@ -10,13 +10,13 @@ import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 
-/** The profile that the AWS SDK uses, and what an error says about it. Of its content, errors show only names of profiles. */
+/** The profile that the AWS SDK uses, and advice about it for errors. Errors quote nothing from the files except names of profiles. */
 record AwsProfile(ProfileFile files, String name) {
 
     private static final String DEFAULT = "default";
     private static final String SSO_CLIENT = "software/amazon/awssdk/services/sso/SsoClient.class";
 
-    /** Reads the files of this process. */
+    /** Reads the AWS config and credentials files of this process. */
     static AwsProfile load() throws MalformedAwsSettingsException {
         String name = ProfileFileSystemSetting.AWS_PROFILE
                 .getStringValue()
@@ -39,7 +39,7 @@ record AwsProfile(ProfileFile files, String name) {
         return files.profile(name).flatMap(profile -> profile.property(key)).filter(value -> !value.isBlank());
     }
 
-    /** Describes a misspelt name. The SDK passes over it in silence, and may then ask another store with other credentials. */
+    /** Describes a profile or section name that does not exist. The SDK silently ignores it, and may use another store with other credentials. */
     Optional<String> mistake() {
         if (isMissing()) {
             return Optional.of(this + " does not exist");

@@ -28,7 +28,7 @@ record CredentialSource(AwsCredentialsProvider provider, Diagnosis diagnosis, bo
     /**
      * Chooses the source. Sends no request.
      *
-     * @param http for requests to STS, like the region and the configuration
+     * @param http used for requests to STS, as are {@code region} and {@code configuration}
      */
     static CredentialSource of(
             S3Settings settings,
@@ -49,7 +49,7 @@ record CredentialSource(AwsCredentialsProvider provider, Diagnosis diagnosis, bo
                     () -> {});
         }
         Optional<String> tokenFile = environment.first("aws.webIdentityTokenFile", "AWS_WEB_IDENTITY_TOKEN_FILE");
-        // The default chain prefers keys too.
+        // Access keys have priority over a web identity, as in the SDK's default chain.
         if (tokenFile.isPresent()
                 && environment.first("aws.accessKeyId", "AWS_ACCESS_KEY_ID").isEmpty()) {
             try {
@@ -74,7 +74,7 @@ record CredentialSource(AwsCredentialsProvider provider, Diagnosis diagnosis, bo
                 .orElseGet(() -> AwsBasicCredentials.create(keys.accessKey(), keys.secretKey()));
     }
 
-    /** Returns the current credentials. Gives any failure a type, since the SDK passes on what a provider throws. */
+    /** Returns the current credentials. Wraps any failure so that it can be recognized after the SDK has passed it on. */
     AwsCredentials resolve() {
         try {
             return provider.resolveCredentials();

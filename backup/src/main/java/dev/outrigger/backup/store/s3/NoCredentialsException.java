@@ -26,7 +26,7 @@ final class NoCredentialsException extends SdkClientException {
         return webIdentity;
     }
 
-    /** Adds what the source does not know: for which location it was asked. */
+    /** Returns the diagnosis with the location added, which the source of the credentials does not know. */
     Diagnosis diagnosisFor(String place) {
         return new Diagnosis(diagnosis.cause() + " for " + place, diagnosis.remedy(), false, diagnosis.refersToLog());
     }

@@ -18,7 +18,7 @@ public final class PartBuffers {
 
     static final long MAX_MEMORY_BYTES = 32 << 20;
 
-    /** The size for all objects that need no larger one. S3 requires 5 MiB. */
+    /** The part size, unless an object needs larger parts. S3 requires at least 5 MiB. */
     static final long MIN_PART_BYTES = 8 << 20;
 
     private static final long UNIT_BYTES = 1 << 20;

@@ -30,11 +30,7 @@ final class Proxies {
     private final S3Environment environment;
     private final List<String> exceptions;
 
-    /**
-     * A proxy.
-     *
-     * @param user empty if it needs no password
-     */
+    /** A proxy. {@code user} is empty if the proxy needs no authentication. */
     record Proxy(URI endpoint, String user, String password) {
 
         @Override
@@ -43,7 +39,7 @@ final class Proxies {
         }
     }
 
-    /** Reads no proxy yet: a setting that this class cannot use may be meant for other programs. */
+    /** Does not parse the proxy settings yet, because one that this class cannot use may be meant for other programs. */
     Proxies(S3Environment environment) {
         this.environment = environment;
         String entries = environment.first("http.nonProxyHosts").orElse("") + ","
@@ -78,7 +74,7 @@ final class Proxies {
                 return new Proxy(endpoint, decode(url.group(2)), decode(url.group(3)));
             }
         }
-        // Without the text, which may contain a password.
+        // The message omits the value, which may contain a password.
         throw new StoreException(
                 Kind.REFUSED,
                 "The proxy in " + setting + " is malformed, so no request was sent.",
@@ -89,7 +85,7 @@ final class Proxies {
         String text = requireNonNullElse(part, "");
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
-        } catch (IllegalArgumentException e) { // A percent sign that is meant as one.
+        } catch (IllegalArgumentException e) { // The text has a literal percent sign.
             return text;
         }
     }
@@ -105,10 +101,10 @@ final class Proxies {
             return Optional.empty();
         }
         Optional<Proxy> forHttps = scheme.equalsIgnoreCase("https") ? read("https") : Optional.empty();
-        return forHttps.isPresent() ? forHttps : read("http"); // The SDK takes that one for all requests.
+        return forHttps.isPresent() ? forHttps : read("http"); // The SDK uses the http proxy for https too.
     }
 
-    /** A name also stands for its subdomains, as with curl. A star stands for any text, as with Java. */
+    /** Matches a host against a no-proxy entry. A name includes its subdomains, as in curl. A star matches any text, as in Java. */
     private static boolean matches(String entry, String host, int port) {
         if (entry.contains("/")) {
             return isInRange(entry, host);
@@ -122,9 +118,7 @@ final class Proxies {
             return IpAddress.tryParse(host)
                     .filter(IpRange.parse(range)::contains)
                     .isPresent();
-        } catch (
-                IllegalArgumentException
-                        e) { // The list is shared with other programs, which may understand this entry.
+        } catch (IllegalArgumentException e) { // The entry may be meant for other programs that share the list.
             return false;
         }
     }

@@ -26,7 +26,6 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
  * A location in a bucket, and the client for it.
  *
  * @param connection shared with other locations
- * @param location bucket and prefix
  * @param answered called when a {@link #call} has succeeded
  */
 record S3Bucket(S3Connection connection, S3Location location, Runnable answered) {
@@ -85,7 +84,7 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered)
         return connection.caveats(location.bucket());
     }
 
-    /** Begins to read an object. The SDK's own limit for the first read would start a thread for the whole process. */
+    /** Begins to read an object. Disables the SDK's timeout for the first read, which would start a process-wide thread. */
     ResponseInputStream<GetObjectResponse> get(ObjectName name, Consumer<GetObjectRequest.Builder> options) {
         return client().getObject(
                         get -> get.bucket(bucketName()).key(key(name)).applyMutation(options),

@@ -30,17 +30,13 @@ final class S3ConditionalWrites {
     private final S3Bucket bucket;
     private final Optional<String> storageClass;
 
-    /** @param storageClass of the objects; empty for the default of the bucket */
+    /** @param storageClass empty for the default storage class of the bucket */
     S3ConditionalWrites(S3Bucket bucket, Optional<String> storageClass) {
         this.bucket = bucket;
         this.storageClass = storageClass;
     }
 
-    /**
-     * One write.
-     *
-     * @param token stored in the object's metadata
-     */
+    /** One write, with the token that is stored in the object's metadata. */
     record Write(ObjectName name, String token, long bytes) {
 
         static Write of(ObjectName name, long bytes) {

@@ -42,7 +42,7 @@ public final class S3Connection implements AutoCloseable {
     private final PartBuffers buffers;
     private final KnownLengths lengths = new KnownLengths();
 
-    /** For half of the connections, so that a reader always gets one for the object that it needs now. */
+    /** Reading ahead may use only half of the connections, so that a reader always gets one for the object that it needs now. */
     private final ObjectStore.ReadAhead readAhead;
 
     private final Map<String, BucketCaveats> caveats = new ConcurrentHashMap<>();
@@ -53,7 +53,7 @@ public final class S3Connection implements AutoCloseable {
         this.readAhead = new ObjectStore.ReadAhead(
                 new Semaphore(settings.maxConnections() / 2), new ChunkPool(ChunkPool.CHUNK_BYTES, READ_AHEAD_BYTES));
         Proxies proxies = new Proxies(environment);
-        // Neither has a thread or a socket before the first request, so a failure here leaves nothing.
+        // The client and the timer have no thread or socket before the first request, so a failure here leaks nothing.
         this.http = new S3HttpClient(settings, proxies);
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "outrigger-s3-timer");
@@ -105,10 +105,10 @@ public final class S3Connection implements AutoCloseable {
                 .apiCallAttemptTimeout(settings.requestTimeout())
                 .retryStrategy(DefaultRetryStrategy.standardStrategyBuilder()
                         .maxAttempts(settings.attempts())
-                        // It would repeat no request after an outage until hundreds have succeeded. Jobs wait
-                        // longer and longer instead.
+                        // After an outage, the circuit breaker would block retries until hundreds of requests have
+                        // succeeded. Jobs use a growing backoff instead.
                         .circuitBreakerEnabled(false)
-                        // A response without Content-Length that ends early.
+                        // Retries if a response without Content-Length ends early.
                         .retryOnExceptionOrCauseInstanceOf(XMLStreamException.class)
                         .build());
     }
@@ -130,7 +130,7 @@ public final class S3Connection implements AutoCloseable {
                         .addExecutionInterceptor(new AttemptCount())
                         .addExecutionInterceptor(new EncryptionHeaders(settings))
                         .build());
-        // These two choose among Amazon's hosts. With an endpoint the AWS CLI ignores them, and the SDK would fail.
+        // FIPS and dual-stack select Amazon hosts. With an endpoint, the AWS CLI ignores them, but the SDK would fail.
         endpoint.url()
                 .ifPresent(
                         url -> builder.endpointOverride(url).fipsEnabled(false).dualstackEnabled(false));

@@ -17,13 +17,13 @@ import software.amazon.awssdk.services.s3.S3Client;
  * Where requests go, and all that depends on it. The settings come first; without an endpoint in them, the AWS SDK finds it.
  *
  * @param url empty if the SDK derives it from the region
- * @param crossRegion whether the store names the region of a bucket when it is another one, as Amazon does
+ * @param crossRegion whether the store tells the right region if a bucket is in another one, as Amazon does
  */
 record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean crossRegion) {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** Sends no request to a store. */
+    /** Determines the endpoint and the region. Sends no request to a store. */
     static S3Endpoint resolve(S3Settings given, S3Environment environment, AwsProfile profile, SdkHttpClient http)
             throws MalformedAwsSettingsException {
         Optional<Region> named = given.region().or(environment::region).map(Region::of);
@@ -63,7 +63,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
         try {
             askSdk(environment, profile, http).ifPresent(found::endpoint);
         } catch (IllegalArgumentException e) {
-            // Without the cause, which may quote a password.
+            // Omits the cause, which may quote a password.
             throw new MalformedAwsSettingsException(
                     new Diagnosis(
                             "The endpoint in AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL or " + profile
@@ -74,7 +74,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
         return found.build();
     }
 
-    /** Only a finished client tells its endpoint, and its path style cannot be changed then. So this one serves nothing else. */
+    /** Asks a throwaway client for the SDK's endpoint. Only a built client tells it, and by then its path style cannot be changed. */
     private static Optional<URI> askSdk(S3Environment environment, AwsProfile profile, SdkHttpClient http) {
         try (S3Client client = S3Client.builder()
                 .httpClient(http)
@@ -82,7 +82,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
                 .credentialsProvider(AnonymousCredentialsProvider.create())
                 .overrideConfiguration(override -> override.defaultProfileName(profile.name()))
                 .build()) {
-            // Older versions return an empty URL where newer ones fail.
+            // Older SDK versions return an empty URL where newer ones fail.
             return client.serviceClientConfiguration()
                     .endpointOverride()
                     .map(url -> url.toString().isEmpty() ? firstNotBlank(environment, profile) : url);
@@ -94,7 +94,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
         }
     }
 
-    /** The SDK stops at a variable that is empty, which the AWS CLI skips, or that has spaces around it. */
+    /** Finds the endpoint without the SDK, which fails on a variable that has spaces around it or is empty. The AWS CLI skips an empty one. */
     private static URI firstNotBlank(S3Environment environment, AwsProfile profile) {
         return URI.create(environment
                 .endpoint()
@@ -105,7 +105,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
                 .orElse(""));
     }
 
-    /** The SDK has no type for a URL without a scheme. */
+    /** Tells whether the URL is malformed. Checks the message too, because the SDK has no exception type for a missing scheme. */
     private static boolean isAboutUrl(RuntimeException e) {
         return S3Errors.cause(e, URISyntaxException.class).isPresent()
                 || String.valueOf(e.getMessage()).contains("URI scheme");

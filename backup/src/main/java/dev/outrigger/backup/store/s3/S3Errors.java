@@ -37,10 +37,10 @@ final class S3Errors {
     private static final Set<String> STORAGE_FULL =
             Set.of("QuotaExceeded", "XMinioStorageFull", "XMinioAdminBucketQuotaExceeded");
 
-    /** A timeout, a write that met another one, too many requests, and what proxies answer if a request broke off. */
+    /** Transient statuses: a timeout, conflicting writes, too many requests, and a proxy's answer to a request that broke off. */
     private static final Set<Integer> PASSING_STATUS = Set.of(408, CONFLICT, PRECONDITION_FAILED, 429, 499);
 
-    /** Client errors that can pass, whatever their status. */
+    /** The codes of client errors that may be transient, whatever their status. */
     private static final Set<String> PASSING_CODES = Set.of(
             // The request was damaged or cut in transit.
             "RequestTimeout",
@@ -49,7 +49,7 @@ final class S3Errors {
             "XAmzContentSHA256Mismatch",
             "ConnectionClosed",
             "ConnectionClosedByRequester",
-            // Credentials are renewed, and clocks are set.
+            // These end when the credentials are renewed or a clock is corrected.
             "ExpiredToken",
             "ExpiredTokenException",
             "RequestExpired",
@@ -160,19 +160,19 @@ final class S3Errors {
         String request = FailedHost.routeOf(e)
                 .map(route -> ": the request to " + route + " has failed")
                 .orElse("");
-        // STS or the source of the machine may come back, and so may the host's secrets.
+        // STS, the machine's credential source and the host's secrets may all become available again.
         Kind kind = answer.map(S3Errors::kind).orElse(Kind.WAIT);
         Diagnosis diagnosis = e.diagnosisFor(location + request);
         if (e.isOfWebIdentity() || !request.isEmpty() || diagnosis.refersToLog()) {
             return new StoreException(kind, diagnosis, e);
         }
-        // The SDK only lists every place where it has looked. As a cause, that would be in each line of the log.
+        // The SDK's error only lists where it has looked. As the cause, it would be repeated in each log line.
         StoreException brief = new StoreException(kind, diagnosis, null);
         brief.addSuppressed(new StoreException(kind, new Diagnosis("The AWS SDK has found no credentials.", ""), e));
         return brief;
     }
 
-    /** The other statuses of servers and their proxies mean too many requests, a timeout or an outage. */
+    /** Tells whether the store has had an internal error. Other statuses of servers and proxies mean throttling, a timeout or an outage. */
     private static boolean isFault(SdkException e) {
         return status(e) == INTERNAL_ERROR
                 && !((AwsServiceException) e).isThrottlingException()
@@ -191,7 +191,7 @@ final class S3Errors {
                 || (PASSING_STATUS.contains(status(e)) && !code(e).equals("InvalidBucketState"))) {
             return Kind.WAIT;
         }
-        // The error of a completion comes with the status 200.
+        // CompleteMultipartUpload can report an error with the status 200.
         return (status(e) >= 300 && status(e) < 500) || isNotImplemented(e) || isRefusalInBody(e)
                 ? Kind.REFUSED
                 : Kind.WAIT;

@@ -103,7 +103,7 @@ final class S3Listing {
         return one.compareTo(other) < 0 ? other : one;
     }
 
-    /** Only the log has the names, which may be those of other people's objects. */
+    /** Returns the failure for an unsorted listing. Only the log shows the names, which may be those of other people's objects. */
     private StoreException wrongOrder(String name, String before) {
         bucket.caveats().listedUnsorted();
         return new StoreException(

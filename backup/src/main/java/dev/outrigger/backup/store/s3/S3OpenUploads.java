@@ -27,7 +27,6 @@ final class S3OpenUploads {
         this.bucket = bucket;
     }
 
-    /** An open upload. */
     record OpenUpload(ObjectName name, String id) {}
 
     /**
@@ -68,7 +67,7 @@ final class S3OpenUploads {
         }
     }
 
-    /** This is a permission for the whole bucket, which the owners of shared ones withhold. */
+    /** Returns empty if listing uploads is denied or unsupported. It needs a bucket-wide permission, which owners of shared buckets withhold. */
     private Optional<ListMultipartUploadsResponse> send(ListMultipartUploadsRequest request) throws IOException {
         try {
             ListMultipartUploadsResponse page = bucket.client().listMultipartUploads(request);

@@ -13,8 +13,8 @@ import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * Says who has failed a request, why, and what to do. The message of the store is left to the log, since it may name accounts and keys.
- * It only helps to choose our words, because stores give one code for many causes.
+ * Explains which server has failed a request, why, and what to do. Only the log shows the store's own message, since it may name accounts and keys.
+ * That message does help to choose the explanation, because stores use one code for many causes.
  */
 record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
 
@@ -40,7 +40,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
     private static final String PERMISSIONS = " A restore needs s3:ListBucket and s3:GetObject, and a backup also"
             + " s3:PutObject, s3:DeleteObject and s3:AbortMultipartUpload.";
 
-    /** How the HTTP client reports that the other side has closed the connection. By name, since the SDK chooses that client. */
+    /** The exceptions for a connection that the other side has closed. They are matched by name, since the SDK chooses the HTTP client. */
     private static final Set<String> CLOSED =
             Set.of("NoHttpResponseException", "ConnectionClosedException", "TruncatedChunkException", "EOFException");
 
@@ -50,7 +50,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
         return S3Errors.code(e).endsWith("AccessDeniedException") ? found.asDenied() : found;
     }
 
-    /** Returns who has answered which request how, as a sentence without its end. */
+    /** Returns a sentence, without its period, that names the server, the request and the status of the response. */
     String answer() {
         String answer = " answered " + operation + " for " + location + " with "
                 + (S3Errors.status(e) + " " + S3Errors.code(e)).strip();
@@ -211,7 +211,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                                     + " in the policies of bucket, user and organization." + encryption)
                     .asDenied();
         }
-        // Some stores give no hint of a quota.
+        // Some stores report an exhausted quota as a plain AccessDenied.
         String more = operation == S3Operation.ASSUME_ROLE
                 ? ""
                 : PERMISSIONS + " If they have these, check the bucket's policy, and whether a quota is used up.";
@@ -219,7 +219,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                 .asDenied();
     }
 
-    /** Includes the region that the store has named, if it has. */
+    /** Explains that the region is wrong. Names the right one if the store has sent it. */
     private Diagnosis region() {
         String region = S3Errors.details(e)
                 .map(AwsErrorDetails::sdkHttpResponse)
@@ -280,7 +280,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
         return cause == IoCause.UNKNOWN && isClosed ? IoCause.BROKEN : cause;
     }
 
-    /** With a proxy, this process never connects to the store, and does not look up its name. */
+    /** Explains a failure to connect. A proxy gets the blame if there is one, since this process then neither resolves nor contacts the store. */
     private Diagnosis withoutConnection(IoCause cause) {
         String check = cause == IoCause.UNKNOWN_HOST ? "DNS" : "that it is running and can be reached";
         return route().proxy()

@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Writes an object into a bucket. An object that fits into one part is one request, sent by {@link #commit}. A larger one is a multipart
- * upload: the writing thread sends each part as soon as more data follows. Buffers one part. These
- * objects, the archives and the lists of pieces, get the storage class of the settings.
+ * Writes an object into a bucket. An object that fits into one part is one request, sent by {@link #commit}. A larger one is a multipart upload:
+ * the writing thread sends each part as soon as more data follows. Buffers one part. The objects written this way (archives and lists of pieces)
+ * get the storage class of the settings.
  */
 final class S3Sink extends ObjectSink {
 
@@ -29,9 +29,7 @@ final class S3Sink extends ObjectSink {
     private Optional<S3Upload> upload = Optional.empty();
     private long bytes;
 
-    /**
-     * @param buffer closed with this sink
-     */
+    /** @param buffer closed with this sink */
     S3Sink(S3Store store, S3Bucket bucket, ObjectName name, PartBuffer buffer, RequestRepeater repeater) {
         super(name);
         this.store = store;

@@ -46,7 +46,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  */
 public final class S3Store implements ReportingStore {
 
-    /** A bucket needs some 20 ms for each request, and there can be 10,000 shards. */
+    /** Requests run in parallel because each takes about 20 ms, and there can be 10,000 shards. */
     static final int MAX_PARALLEL_REQUESTS = 32;
 
     /** The cheaper storage classes bill a smaller object as if it had this length. */
@@ -187,7 +187,7 @@ public final class S3Store implements ReportingStore {
         }
     }
 
-    /** After another length or a refusal, only more requests tell a damaged or missing object from a fault of the store. */
+    /** If the length differs or the read is refused, sends more requests to tell a damaged or missing object from a fault of the store. */
     @Override
     public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
         try {
@@ -218,7 +218,7 @@ public final class S3Store implements ReportingStore {
         return found;
     }
 
-    /** Follows the tokens of one listing. To begin a new one after the last name would hide a wrong order. */
+    /** Follows the continuation tokens of one listing. Starting a new listing after the last name would hide pages that are out of order. */
     @Override
     public void forEach(String prefix, Visitor visitor) throws IOException {
         forEachOfClass(prefix, any -> true, visitor);
@@ -338,7 +338,7 @@ public final class S3Store implements ReportingStore {
         if (bucket.connection().settings().storageClass().isPresent()) {
             tryStorageClass(probe.newName());
         }
-        new S3OpenUploads(bucket).list(probe.prefix()); // Notes whether that is allowed.
+        new S3OpenUploads(bucket).list(probe.prefix()); // Records whether uploads may be listed.
         return new StoreCapabilities(conditional, verifiesMd5(probe.newName()));
     }
 

@@ -30,11 +30,7 @@ final class SpooledPart extends PartBuffer {
         this.file = file;
     }
 
-    /**
-     * Creates an empty part.
-     *
-     * @param directory created if it does not exist
-     */
+    /** Creates an empty part. Creates the directory too if it does not exist. */
     static SpooledPart create(long capacity, Path directory) throws IOException {
         try {
             return new SpooledPart(capacity, directory, UnnamedTempFiles.create(directory, SUFFIX));

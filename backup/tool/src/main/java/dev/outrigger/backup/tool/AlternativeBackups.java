@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The backups that a failed restore offers instead: a few of the newest, and one against which nothing speaks.
+ * The backups that a failed restore offers instead: a few of the newest, and one without any known problem.
  *
- * <p>The tool remembers nothing between runs, so its advice must not lead back to a backup that has failed. After damage it therefore
- * offers older backups. If none of them will do, it offers a newer one that it has verified. Used by one thread, once.
+ * <p>The tool remembers nothing between runs, so its advice must not lead back to a backup that has failed. After damage it therefore offers older
+ * backups. If none of them is suitable, it offers a newer one that it has verified. Used by one thread, once.
  */
 final class AlternativeBackups {
 
@@ -52,7 +52,7 @@ final class AlternativeBackups {
         this.objections = objections;
     }
 
-    /** @param excluded a backup that has just proved to be damaged */
+    /** @param excluded a backup that was just found to be damaged */
     static AlternativeBackups find(
             OpenLocation at, WriterHistory history, RestoreObjections objections, Optional<BackupId> excluded)
             throws IOException {
@@ -70,7 +70,7 @@ final class AlternativeBackups {
         return candidates;
     }
 
-    /** Returns the newest backup against which nothing speaks. */
+    /** Returns the newest backup without any known problem. */
     Optional<BackupId> best() {
         return found.stream()
                 .filter(candidate -> candidate.doubt().isEmpty())

@@ -41,7 +41,7 @@ public final class BackupTool {
 
     private static final String COMMANDS = "list, show, verify, extract or restore";
 
-    // Filled by methods. In a field, the values behind the command would replace those before it.
+    // Setters fill these. With an annotated field, the values after the command would replace those before it.
     private final Set<String> keyFiles = new LinkedHashSet<>();
     private final Set<String> identityFiles = new LinkedHashSet<>();
 
@@ -114,7 +114,7 @@ public final class BackupTool {
         return run(invocation, step -> {});
     }
 
-    /** @param steps is told before each change that a restore makes, so that tests can end it there */
+    /** @param steps called before each change that a restore makes, so that tests can stop the restore there */
     static int run(Invocation invocation, Consumer<String> steps) {
         BackupTool tool = new BackupTool();
         Optional<ToolException> failure = Optional.empty();
@@ -156,7 +156,7 @@ public final class BackupTool {
         return named.get(named.size() - 1);
     }
 
-    /** Does not repeat what follows an unknown option: it may be a key. */
+    /** Describes a usage error. Does not quote what follows an unknown option, because it may be a key. */
     private static ToolException wrongUse(ParameterException failure) {
         String message = failure.getMessage();
         if (failure instanceof UnmatchedArgumentException unmatched

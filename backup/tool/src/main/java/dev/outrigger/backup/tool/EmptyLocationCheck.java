@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Makes sure that a location has no backups at all, before a node may start without data. Unfinished and deleted backups are none. Used by
- * one thread, once.
+ * Makes sure that a location has no backups at all, before a node may start without data. Unfinished and deleted backups do not count. Used by one
+ * thread, once.
  */
 final class EmptyLocationCheck {
 
@@ -31,7 +31,7 @@ final class EmptyLocationCheck {
     private final BackupRepository repository;
     private final Set<BackupId> locked = new TreeSet<>();
 
-    /** The ids that have a lock or a tombstone, which explain their files. */
+    /** The ids that have a lock or a tombstone. Their files are no sign of a lost manifest. */
     private final Set<BackupId> explained = new HashSet<>();
 
     private EmptyLocationCheck(OpenLocation at, BackupRepository repository) {
@@ -42,7 +42,7 @@ final class EmptyLocationCheck {
     /**
      * Throws if the location has a backup, or may have one.
      *
-     * @param writer of which no backup was found
+     * @param writer the writer for which no backup was found
      * @return the unfinished backups
      */
     static List<String> require(OpenLocation at, WriterName writer) throws IOException {
@@ -55,7 +55,7 @@ final class EmptyLocationCheck {
         return location.locked.stream().map(BackupId::clientId).toList();
     }
 
-    /** Kubernetes passes on as it is what it cannot expand. That prefix would be empty at every start, whatever the node has backed up. */
+    /** Rejects a location with a variable that Kubernetes could not expand. It would be empty at every start, whatever the node has backed up. */
     private void requireExpanded() {
         if (VARIABLE.matcher(at.location().toString()).find()) {
             throw new ToolException(
@@ -104,7 +104,7 @@ final class EmptyLocationCheck {
         }
     }
 
-    /** The lock of a first backup may be all that shows a wrong key. */
+    /** Checks the signatures of locks. If the first backup is unfinished, only its lock may show that the signing key is wrong. */
     private void requireReadableLocks() throws IOException {
         for (BackupId id : locked) {
             if (isRefused(repository, id) && !isRefused(at.withoutKey(), id)) {
@@ -120,7 +120,7 @@ final class EmptyLocationCheck {
         return reader.locks().read(id).filter(stored -> stored.lock().isEmpty()).isPresent();
     }
 
-    /** A lifecycle rule or an incomplete copy leaves files whose manifest is gone. Their data may still be the only copy. */
+    /** Fails if files have lost their manifest, as after a lifecycle rule or an incomplete copy. They may still be the only copy of the data. */
     private void requireNoTraces() throws IOException {
         repository.forEach((file, object) -> {
             if (isTrace(file)) {
@@ -144,7 +144,7 @@ final class EmptyLocationCheck {
         if (file instanceof RepositoryFileName.BackupRecordName named) {
             return !explained.contains(named.id());
         }
-        // A node writes a keep record before its first backup. The other records of a writer follow one.
+        // A node writes a keep record before its first backup. All other records imply that there was a backup.
         return explained.isEmpty() && !(file instanceof KeepRecordName);
     }
 

@@ -52,7 +52,7 @@ final class ExtractCommand extends LocationCommand {
             extract(at, output, invocation, directory);
         } catch (StoreException e) {
             throw e;
-        } catch (IOException e) { // Each failure of the location has the other type.
+        } catch (IOException e) { // A local failure, since the location throws only StoreException.
             throw ToolException.unwritable(
                     directory, e, "Then run the command again, or use another directory in --to.");
         }
@@ -79,7 +79,7 @@ final class ExtractCommand extends LocationCommand {
         }
     }
 
-    /** Root must not run a file that the owner of a directory could replace. */
+    /** Tells whether a native library may be loaded from a directory. Root must not run a file that another user could replace. */
     private static boolean mayLoadCodeFrom(Path directory) throws IOException {
         for (Path above = directory.toRealPath();
                 above != null && TargetDataDirectory.isRoot();
@@ -91,7 +91,7 @@ final class ExtractCommand extends LocationCommand {
         return true;
     }
 
-    /** A shard alone is the way to save the files of a table whose metadata is lost, so that is no failure. */
+    /** Returns empty if the metadata is unreadable. That is no failure: extracting one shard is how to rescue a table that has lost its metadata. */
     private static Optional<TableMetadata> metadata(OpenLocation at, ManifestTable table, Output output)
             throws IOException {
         try {

@@ -77,7 +77,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
         parts.forEach(part -> missingParts.merge(part.table().name(), 1, Integer::sum));
     }
 
-    /** Refuses a directory that is not empty, or is in the location by any name. Writes nothing. */
+    /** Refuses a directory that is not empty, or is inside the location, even through a link. Writes nothing. */
     static void requireUsable(Path directory, Location location) throws IOException {
         String name = "The directory " + PathArguments.show(directory) + " (--to)";
         Path existing = directory;
@@ -102,9 +102,9 @@ final class Extraction implements PartReceiver, AutoCloseable {
     }
 
     /**
-     * Refuses a directory that is in the location by any name.
+     * Refuses a directory that is inside the location, even through a link.
      *
-     * @param existing the directory, or the nearest one around it that exists
+     * @param existing the directory, or its nearest ancestor that exists
      */
     static void requireOutside(Path directory, Path existing, Location location) throws IOException {
         // A restore can be finished while its location is gone.
@@ -130,7 +130,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
     /**
      * Creates the directory and the marker, which also keeps a second process out.
      *
-     * @param file the only file to write, of the only part
+     * @param file if present, only this file is written, and there must be exactly one part
      */
     static Extraction begin(Path directory, List<BackupPart> parts, Optional<String> file, Output output)
             throws IOException {
@@ -143,7 +143,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
 
     @Override
     public void metadata(TableMetadata metadata) throws IOException {
-        // With modes, it can name the files of a private directory.
+        // Metadata with file modes is kept private, because it can name the files of a private directory.
         boolean hasModes =
                 DirectorySchema.of(metadata.description()).directoryModes().isPresent();
         DurableFile.write(

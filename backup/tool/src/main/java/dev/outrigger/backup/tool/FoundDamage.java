@@ -26,7 +26,7 @@ final class FoundDamage {
         return pieces.stream().anyMatch(piece -> piece.series().equals(series));
     }
 
-    /** Tells whether an incremental backup uses one of the pieces, or has a damaged list. Reads only the lists. */
+    /** Tells whether an incremental backup uses a damaged piece, or has a damaged list of pieces. Reads only those lists. */
     boolean affects(BackupRepository repository, Manifest backup) throws IOException {
         PieceStore.Check check =
                 piece -> Optional.of(piece.name()).filter(pieces::contains).map(Damage::differs);

@@ -37,7 +37,7 @@ record Invocation(
         boolean terminal,
         OutageTracker outages) {
 
-    /** Linux has here as bytes what Java has decoded by the locale. The POSIX locale loses all characters beyond ASCII. */
+    /** Here Linux has the raw bytes of the arguments and the working directory. In the POSIX locale, Java loses their non-ASCII characters. */
     private static final Path PROCESS = Path.of("/proc/self");
 
     static Invocation ofProcess(String[] arguments) {
@@ -52,7 +52,7 @@ record Invocation(
                 OutageTracker.ofTool(System::nanoTime));
     }
 
-    /** Returns a command of the tool as a shell needs it. */
+    /** Returns a command line of the tool, quoted for a shell. */
     static String commandLine(List<String> arguments) {
         return BackupTool.NAME + " "
                 + arguments.stream().map(Invocation::quoted).collect(Collectors.joining(" "));
@@ -73,7 +73,7 @@ record Invocation(
             for (String argument : all.subList(Math.max(0, all.size() - 1 - arguments.size()), all.size() - 1)) {
                 byte[] bytes = argument.getBytes(ISO_8859_1);
                 if (!new String(bytes, US_ASCII).equals(arguments.get(recovered.size()))) {
-                    return arguments; // They came from a file, or the locale is another.
+                    return arguments; // They came from an argument file, or the locale is not POSIX.
                 }
                 recovered.add(new String(bytes, UTF_8));
             }
@@ -99,7 +99,7 @@ record Invocation(
         }
     }
 
-    /** JDK 22 to 24 have a console without a terminal, too. */
+    /** Tells whether there is a terminal. JDK 22 to 24 return a console even without one. */
     @SuppressWarnings("SystemConsoleNull") // as before JDK 22 and since 25
     private static boolean hasConsole() {
         Console console = System.console();

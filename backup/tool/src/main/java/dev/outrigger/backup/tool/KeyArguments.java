@@ -24,7 +24,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
     /**
      * The keys that check signatures.
      *
-     * @param source the option or variable that gives them, or could
+     * @param source the option or variable that gives the keys, or that could give them
      * @param remedyForUnsigned what to do so that a backup without a signature is read
      */
     record Signing(List<SigningKeyFile> keys, boolean acceptsUnsigned, String source, String remedyForUnsigned) {}
@@ -32,12 +32,12 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
     /**
      * The private keys.
      *
-     * @param source the option or variable that gives them, or could
-     * @param absence why there are none, if so
+     * @param source the option or variable that gives the keys, or that could give them
+     * @param absence the reason to show if there are no keys
      */
     record Decrypting(Identities identities, String source, String absence) {}
 
-    /** Comes before the arguments are parsed, since other errors repeat them. */
+    /** Fails if an argument is a private key. Must run before the arguments are parsed, since other errors quote them. */
     static void refuseKeysAmong(List<String> arguments) {
         if (arguments.stream().anyMatch(KeyFile::isPrivateKey)) {
             throw new ToolException(
@@ -46,7 +46,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
         }
     }
 
-    /** An option replaces all variables for its kind of key, so that nothing but the named keys is trusted. */
+    /** Reads the keys. An option replaces all variables for its kind of key, so that nothing but the named keys is trusted. */
     static KeyArguments read(
             Collection<String> signingFiles,
             Collection<String> identityFiles,
@@ -96,7 +96,7 @@ record KeyArguments(Signing signing, Decrypting decrypting) {
                 "set " + NodeEnvironment.name(Setting.BACKUP_ACCEPT_UNSIGNED) + "=true");
     }
 
-    /** A node starts without the file too, so that the private key can stay offline until a restore needs it. */
+    /** Reads the node's identity file. As on a node, it may be missing, so that the private key can stay offline until a restore needs it. */
     private static Decrypting decryptingOf(NodeEnvironment variables, Path directory) throws IOException {
         Optional<KeyFile> file = variables.identityFile(directory);
         if (file.isEmpty()) {

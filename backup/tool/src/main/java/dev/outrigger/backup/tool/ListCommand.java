@@ -33,11 +33,7 @@ final class ListCommand extends LocationCommand {
     @Option(names = "--writer", paramLabel = "NAME", description = "Only the backups of this writer.")
     private @Nullable String writer;
 
-    /**
-     * A line of the list.
-     *
-     * @param error why the manifest cannot be read
-     */
+    /** A line of the list. {@code error} says why the manifest cannot be read. */
     private record Row(BackupEntry backup, String status, String signature, Optional<String> error) {
 
         String state() {
@@ -87,7 +83,7 @@ final class ListCommand extends LocationCommand {
         return writer == null || Wording.writer(backup).equals(Optional.of(writer));
     }
 
-    /** @param checked the list as it is with the key; empty without one */
+    /** @param checked the backups as listed with signature checks; empty if there is no signing key */
     private static List<Row> rows(BackupRepository repository, List<BackupEntry> backups, List<BackupEntry> checked)
             throws IOException {
         Set<BackupId> valid = ids(checked, false);
@@ -104,7 +100,7 @@ final class ListCommand extends LocationCommand {
         return rows;
     }
 
-    /** A manifest that the store has not returned is neither accepted nor refused. */
+    /** Returns the ids of the refused or of the accepted manifests. A manifest that the store has not returned is in neither set. */
     private static Set<BackupId> ids(List<BackupEntry> backups, boolean refused) {
         return backups.stream()
                 .filter(backup -> backup.error().isEmpty() && (backup.status() == EntryStatus.CORRUPT) == refused)
@@ -112,7 +108,7 @@ final class ListCommand extends LocationCommand {
                 .collect(Collectors.toSet());
     }
 
-    /** The catalog does not keep the reason why a manifest is corrupt. */
+    /** Returns the row of a backup without a usable manifest. Reads a corrupt manifest again, because the catalog does not keep the reason. */
     private static Row withoutManifest(BackupRepository repository, BackupEntry backup) throws IOException {
         if (backup.error().isPresent()) {
             return new Row(backup, "unread", NOT_CHECKED, backup.error().map(ToolException::reword));
@@ -231,7 +227,7 @@ final class ListCommand extends LocationCommand {
             throws IOException {
         List<String> unfinished = new ArrayList<>();
         for (BackupId id : locked) {
-            // A node that has ended between its last two steps leaves a lock beside the manifest.
+            // A node that dies between the commit and the removal of its lock leaves both a lock and a manifest.
             if (repository.manifests().state(id) == StoredManifests.State.ABSENT) {
                 unfinished.add(id.clientId());
             }
@@ -242,7 +238,7 @@ final class ListCommand extends LocationCommand {
         }
     }
 
-    /** A damaged backup is a line of the list. But a script must notice a list with gaps, and a key that is of no use here. */
+    /** Fails if the list has gaps or the key fits no listed backup, so that a script notices. A damaged backup is listed and is no failure. */
     private static void requireTrustworthy(OpenLocation at, List<BackupEntry> all, List<Row> rows) throws IOException {
         List<String> unread =
                 all.stream().flatMap(backup -> backup.error().stream()).toList();

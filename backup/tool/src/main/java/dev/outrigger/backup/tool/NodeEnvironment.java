@@ -17,10 +17,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The keys and S3 settings in the {@code OUTRIGGER_…} variables of a node, so that an init container can share the node's environment.
- * Immutable.
+ * The keys and S3 settings in the {@code OUTRIGGER_…} variables of a node, so that an init container can share the node's environment. Immutable.
  *
- * <p>A variable is checked only when it is asked for. So an option also replaces a malformed one.
+ * <p>A variable is checked only when it is asked for. So a malformed variable does no harm if an option overrides it.
  */
 final class NodeEnvironment {
 
@@ -45,7 +44,7 @@ final class NodeEnvironment {
         return "OUTRIGGER_" + setting.name();
     }
 
-    /** Returns how a message names the places where a value that is missing can be given. */
+    /** Names the option, and the variable if the command reads it, for a message about a missing value. */
     String optionOrVariable(String option, Setting setting) {
         return areRead ? option + " or " + name(setting) : option;
     }
@@ -54,7 +53,7 @@ final class NodeEnvironment {
         return checked(Setting.S3_ENDPOINT, text -> S3Settings.builder().endpoint(URI.create(text)));
     }
 
-    /** A node with an endpoint ignores the region of the AWS profile, which may be meant for another store. */
+    /** Returns the region as a node would. With an endpoint, a node ignores the AWS profile's region, which may be meant for another store. */
     Optional<String> s3Region() {
         return checked(Setting.S3_REGION, S3Settings.builder()::region)
                 .or(() -> only(Setting.S3_ENDPOINT)
@@ -106,12 +105,12 @@ final class NodeEnvironment {
         try {
             reader.accept(only(setting));
         } catch (IllegalArgumentException e) {
-            // Without the cause, which may quote a password.
+            // Omits the cause, which may quote a password.
             throw new ToolException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Other variables may be the host's own, or those of a later version. The settings would refuse their names. */
+    /** Returns settings with only this variable. Others may belong to the host or to a later version, and would be rejected as unknown. */
     private Settings only(Setting setting) {
         Map<String, String> variable = new HashMap<>(environment);
         variable.keySet().retainAll(List.of(name(setting)));

@@ -61,7 +61,7 @@ final class OpenLocation {
         return !reading.hasFindings();
     }
 
-    /** To a store, a directory that is missing has no backups yet. To an operator, it is a typing error or a disk that is not mounted. */
+    /** Fails if the directory is missing. A store would treat it as empty, but here it means a typing error or a disk that is not mounted. */
     void requireExists() {
         if (!(location instanceof FileLocation file)) {
             return;
@@ -96,7 +96,7 @@ final class OpenLocation {
         return !decrypting.identities().recipients().isEmpty();
     }
 
-    /** Tells whether a backup is in clear, or can be decrypted. */
+    /** Tells whether a backup is unencrypted, or can be decrypted. */
     boolean canRead(Manifest backup) {
         return canRead(backup.recipients());
     }
@@ -118,12 +118,12 @@ final class OpenLocation {
         }
     }
 
-    /** Returns the repository, which accepts only what one of the keys has signed if there are any. */
+    /** Returns the repository. If there are signing keys, it checks signatures with them. */
     BackupRepository repository() throws IOException {
         return repository(signing.acceptsUnsigned() ? signer().acceptingUnsigned() : signer());
     }
 
-    /** Returns the repository for a download, which outlasts a short outage. All else fails at once, since it has nothing to lose. */
+    /** Returns a repository that retries during a short outage. Only downloads use it, since other requests have no progress to lose. */
     BackupRepository repositoryForDownload() throws IOException {
         return repository().retrying(invocation.outages().retries(new JobControl() {
             @Override
@@ -196,7 +196,7 @@ final class OpenLocation {
         }
     }
 
-    /** An id means the last backup that has had it, as in a request. A file name means that file. */
+    /** Resolves an id to the latest backup with that id, as a request to a node does. The file name of a manifest means exactly that backup. */
     private BackupId id(String typed) throws IOException {
         Optional<BackupId> ofFile = BackupNames.idOfManifest(typed.substring(typed.lastIndexOf('/') + 1));
         if (ofFile.isPresent()) {

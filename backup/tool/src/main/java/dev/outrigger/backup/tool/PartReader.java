@@ -31,7 +31,7 @@ final class PartReader {
 
     private static final int MAX_PARALLEL_SHARDS = 4;
 
-    /** An archive of an earlier version can list all its files at once. */
+    /** The heap to allow for each shard that is being read. An archive of an earlier version can list all its files at once. */
     private static final long HEAP_BYTES_PER_SHARD = 64 << 20;
 
     private final OpenLocation at;
@@ -79,7 +79,7 @@ final class PartReader {
         }
     }
 
-    /** A command that writes calls this first with its directory, which is used if the temporary one cannot be. */
+    /** Loads zstd from the temporary directory, or else from {@code fallback}. A command that writes calls this first with its own directory. */
     static void loadZstd(Path fallback) {
         try {
             ZstdNativeLibrary.load(fallback);
@@ -97,7 +97,7 @@ final class PartReader {
         return !findings.isEmpty();
     }
 
-    /** Reports the findings, and throws if there are any. Damage outweighs a failure of the store, since it stays. */
+    /** Reports the findings, and throws if there are any. Damage has priority over a failure of the store, since it is permanent. */
     void requireIntact(Output output) {
         List<Finding> found = parts.stream()
                 .flatMap(part -> Optional.ofNullable(findings.get(part.file().name())).stream())
@@ -173,7 +173,7 @@ final class PartReader {
             receiver.ended(part, damage);
         }
 
-        /** A bad sector or a wrong owner costs one file. If the store does not answer at all, no other file is tried. */
+        /** Records an unreadable file and continues, as after a bad sector or with a wrong owner. Stops if the store does not answer at all. */
         @Override
         public void unread(BackupPart part, StoreException failure) throws IOException {
             if (repository.stat(new BackupNames(backup.id()).manifest()).isEmpty()) {

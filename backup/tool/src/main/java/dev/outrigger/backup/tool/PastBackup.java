@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A backup in the {@linkplain WriterHistory history of a writer}. Unlike a node, the tool also orders backups that the index lacks or
- * whose manifest it refuses, so that it never takes an older one unasked.
+ * A backup in the {@linkplain WriterHistory history of a writer}. Unlike a node, the tool also orders backups that the index lacks or whose
+ * manifest it refuses, so that it never restores an older backup unless the operator names it.
  *
  * @param isIndexed whether the index of the writer has it
  * @param content empty if the manifest cannot be read even without a key
@@ -28,7 +28,7 @@ record PastBackup(
         List<TableName> failed,
         Optional<BadManifestException> refusal) {
 
-    /** The sequence number of a backup that nothing places, so that it may be the newest. */
+    /** The sequence number of a backup whose place in the order is unknown. It sorts as the newest, which it may be. */
     static final long UNKNOWN = Long.MAX_VALUE;
 
     static final Comparator<PastBackup> NEWEST_FIRST = Comparator.comparingLong(PastBackup::sequence)
@@ -39,7 +39,7 @@ record PastBackup(
         return new PastBackup(id, sequence, isIndexed, Optional.empty(), List.of(), Optional.of(refusal));
     }
 
-    /** Includes the failed tables, which are worth a warning. A node leaves them out, because it could wait for them for ever. */
+    /** Returns the tables including the failed ones, which deserve a warning. A node omits those, because it could wait for them forever. */
     List<TableName> requestedTables() {
         List<TableName> completed = content.orElseThrow().tables();
         return failed.isEmpty()
@@ -51,7 +51,7 @@ record PastBackup(
         return content.flatMap(BackupContents::stamp);
     }
 
-    /** Tells whether two processes have made this backup and another one, and neither knew of the other's. */
+    /** Tells whether different processes have made the two backups, and neither process knew of the other's backup. */
     boolean isConcurrentWith(PastBackup other) {
         return stamp().flatMap(own -> other.stamp()
                         .filter(its -> !its.process().equals(own.process())

@@ -36,7 +36,7 @@ record PathArguments(Invocation invocation) {
     /**
      * Returns an absolute path. Expands {@code ~}, which a shell leaves alone in quotes and after {@code =}.
      *
-     * @param name of the argument, for messages
+     * @param name the name of the argument, for messages
      */
     Path path(String name, String typed) {
         if (typed.isEmpty() || URL.matcher(typed).matches()) {
@@ -66,7 +66,7 @@ record PathArguments(Invocation invocation) {
         }
     }
 
-    /** Resolves a text against a directory in every locale: only a URI gives the JDK bytes. */
+    /** Resolves a path against a directory. If the locale cannot encode it, uses a URI, which is the only way to give the JDK raw bytes. */
     private static Path resolve(Path directory, String text) {
         try {
             return directory.resolve(text);
@@ -79,7 +79,7 @@ record PathArguments(Invocation invocation) {
         }
     }
 
-    /** After a link, {@code ..} leads to the parent of its target. */
+    /** Normalizes a path. After a symbolic link, {@code ..} leads to the parent of the link's target. */
     private static Path withoutDots(Path path) throws IOException {
         Path result = path.getRoot();
         for (Path name : path) {

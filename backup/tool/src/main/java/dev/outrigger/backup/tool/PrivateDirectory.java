@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A directory that hides its content from the group until that content has its modes.
+ * A directory that the Unix group cannot access until the files in it have their final modes.
  *
- * @param sharedMode what it would have got at once; empty if the file system has no modes
+ * @param sharedMode the mode that the directory would normally have; empty if the file system has no modes
  */
 record PrivateDirectory(Path path, Optional<Integer> sharedMode) {
 
@@ -18,15 +18,15 @@ record PrivateDirectory(Path path, Optional<Integer> sharedMode) {
     private static final int GROUP_SEARCH = 0010;
 
     static PrivateDirectory create(Path path, FileModes modes) throws IOException {
-        // Java cannot read the umask, so a first directory shows it. It is not reused, since a chmod can clear the
-        // setgid bit.
+        // Java cannot read the umask, so this creates a directory to see its mode. That directory is then replaced,
+        // since a chmod can clear the setgid bit.
         Optional<Integer> sharedMode =
                 UnixFileAttributes.read(modes.createDirectory(path)).map(UnixFileAttributes::permissions);
         Files.delete(path);
         return new PrivateDirectory(FileModes.PRIVATE.createDirectory(path), sharedMode);
     }
 
-    /** Tells whether a directory from the root down keeps the group from a file. */
+    /** Tells whether {@code root}, or a directory between it and the file, denies the group access. */
     static boolean hides(Path root, Path file) throws IOException {
         for (Path above = file.getParent(); above != null && above.startsWith(root); above = above.getParent()) {
             if (UnixFileAttributes.read(above)

@@ -8,7 +8,7 @@ import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 
-/** A store that reads another one, and refuses all else. The tool has no other, so no code that it calls can change a location. */
+/** Forwards reads to another store, and refuses writes. The tool uses only such stores, so no code that it calls can change a location. */
 final class ReadOnlyStore extends ReadForwardingStore {
 
     ReadOnlyStore(ObjectStore store) {

@@ -47,13 +47,13 @@ final class ReadOnlyStores implements AutoCloseable {
         return new ReadOnlyStore(new S3Store(connection, (S3Location) location));
     }
 
-    /** Has no time limit, since a person can end the tool. */
+    /** Searches for backups below a location. There is no time limit, since the operator can stop the tool. */
     SublocationsWithBackups below(Location location) throws IOException {
         return SublocationsWithBackups.search(this::open, location, () -> true);
     }
 
     private S3Settings settings(S3Environment environment) throws IOException {
-        // Unlike the endpoint of a node, the option goes with the region of the profile, as in the AWS CLI.
+        // Unlike a node, the tool uses the profile's region even with an explicit endpoint, as the AWS CLI does.
         Optional<String> named = region.isPresent() ? region : environment.regionOrThatOfProfile();
         try {
             S3Settings.Builder given = S3Settings.builder();
@@ -61,7 +61,7 @@ final class ReadOnlyStores implements AutoCloseable {
             named.ifPresent(given::region);
             return given.build();
         } catch (IllegalArgumentException e) {
-            // Without the cause, which may quote a password.
+            // Omits the cause, which may quote a password.
             throw new ToolException(
                     ExitCode.USAGE,
                     "The endpoint or the region of the store is malformed. Give http://host:port or https://host:port"

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tells the backups of {@code DirectoryTables} from those of other sources, whose hosts must put the files in place themselves. */
+/** Checks that {@code DirectoryTables} has made a backup. With any other source, the host must put the files in place itself. */
 final class RestorableTables {
 
     private RestorableTables() {}

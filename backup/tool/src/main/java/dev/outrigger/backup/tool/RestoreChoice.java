@@ -44,7 +44,7 @@ final class RestoreChoice {
             return writer.map(Request::parse);
         }
 
-        /** A host gets its writer from a setting, which drops spaces and quotes. The same text must name the same writer here. */
+        /** Parses the name as a setting, which drops spaces and quotes, so that the same text means the same writer as on the host. */
         private static WriterName parse(String typed) {
             try {
                 return Settings.of(Map.of("writer", typed), List.of("writer"))
@@ -75,7 +75,7 @@ final class RestoreChoice {
         return backup;
     }
 
-    /** Only a note, since the earlier backup lacks all later writes, and only the operator can weigh the two. */
+    /** Warns of changed immutable files. It does not fail: an earlier backup lacks all later writes, so only the operator can choose. */
     private void noteChanges(Manifest backup) throws IOException {
         Optional<BackupOrigin> origin = backup.origin();
         if (origin.isEmpty()) {
@@ -182,7 +182,7 @@ final class RestoreChoice {
         output.line(at.location() + " has no backups, so nothing was restored.");
     }
 
-    /** Returns the sentences that end a message. An init container may show nothing but its last line. */
+    /** Lists the alternative backups for the end of the error message, because an init container may show only its last line. */
     private String offer(AlternativeBackups candidates) {
         candidates.write(output);
         if (candidates.isEmpty()) {
@@ -200,7 +200,7 @@ final class RestoreChoice {
         return Invocation.commandLine(arguments);
     }
 
-    /** The value of an option may be the same word. */
+    /** Finds the backup id among the arguments. Skips the values of options, which may be the same word. */
     private static int indexOfId(List<String> arguments, String typed) {
         for (int i = arguments.size() - 1; i > 0; i--) {
             if (arguments.get(i).equals(typed) && !arguments.get(i - 1).startsWith("--")) {

@@ -64,7 +64,7 @@ final class RestoreCommand {
         return location;
     }
 
-    /** @param steps is told before each change of the file system */
+    /** @param steps called before each change of the file system */
     void run(LazyLocation source, Output output, Invocation invocation, Consumer<String> steps) throws IOException {
         RestoreChoice.Request request =
                 new RestoreChoice.Request(Optional.ofNullable(id), Optional.ofNullable(writer), ifAnyBackup);
@@ -80,7 +80,7 @@ final class RestoreCommand {
                     .run();
         } catch (StoreException e) {
             throw e;
-        } catch (IOException e) { // Each failure of the location has the other type.
+        } catch (IOException e) { // A local failure, since the location throws only StoreException.
             throw ToolException.unwritable(directory, e, "Then run the same command again.");
         }
     }

@@ -23,7 +23,7 @@ final class RestoreObjections {
     private final Map<BackupId, Set<TableName>> dropped;
 
     /**
-     * Why a backup is not taken unasked.
+     * Why a backup is not chosen automatically.
      *
      * @param label a few words for a list
      * @param message what is wrong with which backup, without a final period
@@ -41,13 +41,13 @@ final class RestoreObjections {
         return new RestoreObjections(at, history, DroppedTables.declared(at.repository(), history.writer()));
     }
 
-    /** Returns the gravest objection. */
+    /** Returns the most serious objection to a backup, if there is any. */
     Optional<Objection> to(PastBackup backup) throws IOException {
         if (backup.refusal().isPresent()) {
             return Optional.of(unusable(backup, backup.refusal().get()));
         }
         BackupContents content = backup.content().orElseThrow();
-        // The doubt that it is empty comes first. An operator who reads only "partial" might settle for it.
+        // "May be empty" comes first, because an operator who reads only "partial" might accept the backup.
         return interim(backup)
                 .or(() -> ofTwoNodes(backup))
                 .or(() -> damaged(backup))
@@ -84,7 +84,7 @@ final class RestoreObjections {
                 history.backups().get(history.backups().size() - 1).sequence());
     }
 
-    /** While the newest backup shows two nodes, no older one is advised either: it could be that of the copy. */
+    /** Objects if two nodes have used the writer's name. If the newest backup shows that, any older one could come from the wrong node too. */
     private Optional<Objection> ofTwoNodes(PastBackup backup) {
         if (!showsTwoNodes(backup) && !showsTwoNodes(history.backups().get(0))) {
             return Optional.empty();
@@ -118,7 +118,7 @@ final class RestoreObjections {
                         subject(backup) + " is partial: it lacks " + tables(backup.failed())));
     }
 
-    /** A node counts from 1 again if the index is lost. Only then do the times matter. */
+    /** Objects if times contradict sequence numbers, which restart at 1 if the index is lost. Backups that are both indexed are not compared. */
     private Optional<Objection> outOfOrder(PastBackup backup, BackupContents content) {
         return before(backup).stream()
                 .filter(other -> !other.isIndexed() || !backup.isIndexed())
@@ -131,7 +131,10 @@ final class RestoreObjections {
                                 + " has the later time, and the index lacks one of them"));
     }
 
-    /** Looks back to the last backup of all tables, or a second request for the same few tables would hide the others. */
+    /**
+     * Objects if a backup lacks tables of earlier ones. Looks back as far as the last backup of all tables. Otherwise two backups of the same few
+     * tables in a row would hide that the others are missing.
+     */
     private Optional<Objection> lackingTables(PastBackup backup, BackupContents content) {
         if (content.isOfAllTables()) {
             return Optional.empty();

@@ -87,7 +87,7 @@ final class RestoreReport {
         }
     }
 
-    /** The choice has said it in words already. */
+    /** Writes only the JSON result, since {@link RestoreChoice} has already printed the message. */
     void noBackups() {
         output.fields(json -> json.field("result", "no_backups"));
     }
@@ -99,7 +99,7 @@ final class RestoreReport {
         noteSetAside(Optional.empty());
     }
 
-    /** A run may have been killed before it could say where it has moved the data. */
+    /** Points to data that any restore has moved aside, since an earlier run may have been killed before it could report that. */
     private void noteSetAside(Optional<Path> reported) {
         Path all = tables.own().resolve(StoppedTables.SET_ASIDE);
         try {

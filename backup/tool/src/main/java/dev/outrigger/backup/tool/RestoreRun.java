@@ -80,7 +80,7 @@ final class RestoreRun {
         }
     }
 
-    /** Returns empty for a record that cannot be read, if the operator wants to replace whatever is there. */
+    /** Reads the record of an unfinished restore. Ignores an unreadable record if the operator wants to replace the tables anyway. */
     private Optional<UnfinishedRestore> readRecord() {
         try {
             return UnfinishedRestore.read(tables.own());
@@ -115,7 +115,7 @@ final class RestoreRun {
                                 .equals(unfinished.writer()));
     }
 
-    /** Without --replace, only an id can take the place of a restore, and only while the directory has nothing to lose. */
+    /** Tells whether this request replaces an unfinished restore. Without --replace, that needs an id and a directory with nothing to lose. */
     private boolean supersedes(UnfinishedRestore unfinished) throws IOException {
         return options.replacesTables() || (options.request().id().isPresent() && hasNothingToLose(unfinished));
     }
@@ -203,7 +203,7 @@ final class RestoreRun {
     private ToolRestore describe(Manifest backup) {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         return new ToolRestore(
-                // It names the directory of the replaced tables, so it begins with the time.
+                // The id begins with the time, because it names the directory of the replaced tables.
                 new RestoreId(Wording.time(now).replaceAll("[-:]", "") + "-" + UUID.randomUUID()),
                 now,
                 source.location().toString(),
@@ -213,7 +213,7 @@ final class RestoreRun {
                 backup.tableNames(TableStatus.COMPLETED));
     }
 
-    /** A new directory has no lock to take while the store is asked, so another process may have come and gone. */
+    /** Locks the directory and checks it again. A new directory is not locked while the store is read, so another process may have changed it. */
     private void lockUnchanged(boolean hadRecord) throws IOException {
         node.lock();
         if (hasRecord() != hadRecord) {
@@ -259,7 +259,7 @@ final class RestoreRun {
         restoration.finish();
     }
 
-    /** Leaves out empty directories, which start scripts create. */
+    /** Returns the tables that this restore has not put in place. Leaves out empty directories, which start scripts create. */
     private List<TableName> createdSince(ToolRestore restore) throws IOException {
         List<TableName> created = new ArrayList<>();
         for (TableName table : tables.tables()) {

@@ -43,7 +43,7 @@ final class RestoreSteps {
     private final StagedTables staged;
     private final Consumer<String> steps;
 
-    /** @param steps is told before each change of the file system */
+    /** @param steps called before each change of the file system */
     RestoreSteps(UnfinishedRestore record, StoppedTables tables, Consumer<String> steps) {
         this.record = record;
         this.restore = record.restore();
@@ -118,7 +118,7 @@ final class RestoreSteps {
                 move(staged.directory(table), directory);
             }
         }
-        // A run that was killed after a rename may not have forced it.
+        // An earlier run may have been killed before it forced a rename to the disk.
         DurableFile.forceDirectory(tables.own().resolveSibling(""));
         end();
     }

@@ -102,7 +102,7 @@ final class ShowCommand extends LocationCommand {
         output.table(rows);
     }
 
-    /** Prints each file when it is met: a shard can have millions. */
+    /** Prints each file name as soon as it is read, because a shard can have millions. */
     private static void showFiles(Output output, PartReader reading) throws IOException {
         output.array("files");
         reading.inOrder(new PartReceiver() {

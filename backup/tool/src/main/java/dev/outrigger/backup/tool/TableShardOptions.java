@@ -57,12 +57,12 @@ final class TableShardOptions {
     }
 
     private static String lacking(ManifestTable failed) {
-        // In quotes, since the remedy in it was for the node.
+        // The error is in quotes, since its remedy was meant for the node.
         return "The backup is partial: it lacks table '" + failed.name() + "', which failed when the backup was made."
                 + " The error was: \"" + failed.error().orElseThrow() + "\"";
     }
 
-    /** People also copy the name from that of a file. */
+    /** Finds a table by its name or its encoded name, because people also copy the name from a file name. */
     private static ManifestTable findTable(Manifest backup, String name) {
         ManifestTable found = backup.tables().stream()
                 .filter(each -> each.name().value().equals(name))

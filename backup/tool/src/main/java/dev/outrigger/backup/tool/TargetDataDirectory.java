@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory that the command {@code restore} writes to. Knows what speaks against that, and keeps nodes and other tools away.
- * Creates nothing before {@link #lock}. Used by one thread.
+ * The data directory that the command {@code restore} writes to. Checks that the restore is possible, and locks out nodes and other tools. Creates
+ * nothing before {@link #lock}. Used by one thread.
  */
 final class TargetDataDirectory implements AutoCloseable {
 
@@ -137,7 +137,7 @@ final class TargetDataDirectory implements AutoCloseable {
                         + " restore, and try again" + (refusesTables && hasTablesToReplace() ? WITH_REPLACE : "")));
     }
 
-    /** The tables of a restore that is not finished need no option. */
+    /** Tells whether the operator needs --replace. The tables of an unfinished restore do not need it. */
     private boolean hasTablesToReplace() {
         try {
             return !Files.exists(UnfinishedRestore.file(tables.own()))
@@ -203,7 +203,7 @@ final class TargetDataDirectory implements AutoCloseable {
         }
     }
 
-    /** Refuses instead of changing owners: root must not walk through directories that another user can change meanwhile. */
+    /** Fails if root restores into another user's directory. Changing owners would be unsafe: that user could alter the tree while root walks it. */
     private void requireUserOfNode() throws IOException {
         if (!isRoot()) {
             return; // Other users need permissions, as the node does. A volume may belong to root and their group.
@@ -218,7 +218,7 @@ final class TargetDataDirectory implements AutoCloseable {
     }
 
     static boolean isRoot() {
-        // On Windows, that is a name like any other.
+        // On Windows, "root" is an ordinary user name.
         return File.separatorChar == '/' && "root".equals(System.getProperty("user.name"));
     }
 

@@ -50,7 +50,7 @@ final class ToolException extends RuntimeException {
         this.code = code;
     }
 
-    /** Decides what any failure means for the operator. */
+    /** Converts any failure to an exit code and a message for the operator. */
     static ToolException of(Throwable failure) {
         if (failure instanceof ToolException known) {
             return known;
@@ -93,7 +93,7 @@ final class ToolException extends RuntimeException {
                 failure instanceof ArchivedObjectsException archived ? archived.describeAll() : failure.describe());
     }
 
-    /** The stores speak of a node, its settings and its log. The tool has options instead. */
+    /** Adapts a store's message to the tool. Such messages refer to a node's settings and log, whereas the tool has options. */
     static String reword(String message) {
         String text = NodePhrase.forTool(message);
         String hint = "";

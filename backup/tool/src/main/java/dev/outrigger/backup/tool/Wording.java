@@ -19,7 +19,7 @@ final class Wording {
     /** Stands for an absent value in a table. */
     static final String NONE = "-";
 
-    /** The number of names in a message. */
+    /** The maximum number of names in a message. */
     static final int MAX_NAMES = 10;
 
     private Wording() {}
@@ -28,7 +28,7 @@ final class Wording {
         return ReadableUnits.size(bytes);
     }
 
-    /** Always in UTC, as in ids and in the answers of a node. */
+    /** Formats a time in UTC, as in ids and in the answers of a node. */
     static String time(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }

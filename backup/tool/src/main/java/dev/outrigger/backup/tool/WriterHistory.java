@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 final class WriterHistory {
 
-    /** A manifest takes several times its length while it is parsed. */
+    /** Parsing a manifest needs several times its length in memory. */
     private static final int HEAP_BYTES_PER_MANIFEST_BYTE = 32;
 
     private final BackupRepository repository;
@@ -38,7 +38,7 @@ final class WriterHistory {
     /** What became of the index entries that have no backup, by their sequence numbers. */
     private final NavigableMap<Long, String> gaps = new ConcurrentSkipListMap<>();
 
-    /** One instance of each list: a thousand backups of a thousand tables would need a million names. */
+    /** Interns the lists of tables. Otherwise a thousand backups of a thousand tables would hold a million names. */
     private final Map<List<TableName>, List<TableName>> tableLists = new ConcurrentHashMap<>();
 
     private List<PastBackup> backups = List.of();
@@ -72,7 +72,7 @@ final class WriterHistory {
         return backups;
     }
 
-    /** Says what became of the backups that were begun after one, the newest first. */
+    /** Describes the later index entries that have no backup, such as unfinished or deleted ones, the newest first. */
     List<String> gapsAfter(PastBackup backup) {
         return List.copyOf(
                 gaps.tailMap(backup.sequence(), false).descendingMap().values());
@@ -97,19 +97,19 @@ final class WriterHistory {
         StoredManifests manifests = repository.manifests();
         StoredManifests.WithLock stored;
         try {
-            // A backup whose manifest was listed has ended, so its lock is not worth a request.
+            // A backup whose manifest was listed has ended, so there is no need to read its lock.
             stored = listing.hasManifest(id)
                     ? new StoredManifests.WithLock(false, manifests.readOrMalformed(id))
                     : manifests.readWithLock(id);
         } catch (BadManifestException e) {
-            // A manifest that the key refuses still tells its tables, which can only speak against a later backup.
+            // Uses the tables of a manifest despite a bad signature. They can only add objections to a later backup.
             return Optional.of(unchecked
                     .readableBackup(id)
                     .map(found -> backup(found, sequence, true, Optional.of(e)))
                     .orElseGet(() -> PastBackup.unreadable(id, sequence, true, e)));
         }
         if (stored.isAbsent()) {
-            // The lock comes before the index entry, and goes only when there is a manifest or a tombstone.
+            // The manifest is lost: a lock precedes the index entry, and stays until there is a manifest or tombstone.
             BadManifestException missing = new BadManifestException("The manifest " + new BackupNames(id).manifest()
                     + " of backup " + id.clientId() + " is missing. " + BadManifestException.Kind.MALFORMED.remedy());
             return Optional.of(PastBackup.unreadable(id, sequence, true, missing));
@@ -135,7 +135,7 @@ final class WriterHistory {
             try {
                 return unchecked.readOrMalformed(id).flatMap(manifest -> own(manifest, false, Optional.of(refusal)));
             } catch (BadManifestException e) {
-                // Without data it is a tombstone.
+                // An unreadable manifest without data files counts as a tombstone.
                 return listing.hasData(id)
                         ? Optional.of(PastBackup.unreadable(id, PastBackup.UNKNOWN, false, refusal))
                         : Optional.empty();

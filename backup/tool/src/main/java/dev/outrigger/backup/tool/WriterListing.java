@@ -22,10 +22,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the names at a location tell about the backups of one writer. Does not change after it was read. */
+/** What the file names at a location tell about the backups of one writer. Does not change after it was read. */
 final class WriterListing {
 
-    /** Tombstones are never removed, so a location can have a hundred thousand. */
+    /** Limits how many likely tombstones are read. They are never removed, so a location can have a hundred thousand. */
     private static final int MAX_LIKELY_TOMBSTONES = 200;
 
     private final String writer;

@@ -71,7 +71,7 @@ public final class ListingRegistry extends PrometheusRegistry {
         private final long number;
         private final Supplier<MetricSnapshots> snapshots;
 
-        /** Of its first family; of its class before it has returned one. */
+        /** The name of the collector's first family, or of its class until it has returned a family. */
         private volatile String name;
 
         Entry(long number, Object collector, Supplier<MetricSnapshots> snapshots) {

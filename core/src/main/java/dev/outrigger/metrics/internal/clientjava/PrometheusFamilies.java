@@ -100,7 +100,7 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
             return name;
         }
         try {
-            // Of the counter x_total_total, client_java has removed one suffix already. The other belongs to the name.
+            // For a counter x_total_total, client_java has already removed one suffix. The other belongs to the name.
             String whole = metadata.getExpositionBasePrometheusName();
             return Metadata.baseOf(whole, type).equals(name) ? whole : name;
         } catch (NoSuchMethodError e) {

@@ -31,7 +31,7 @@ public final class CollectionRun {
     /**
      * What was read of one source.
      *
-     * @param families also a {@link FailedFamily} for each call without a value
+     * @param families includes a {@link FailedFamily} for each call without a value
      * @param filtered whether calls were left out because no scraper has asked for them
      */
     public record Outcome(List<CollectionResult> families, boolean filtered) {}
@@ -41,7 +41,7 @@ public final class CollectionRun {
         calls.forEach(each -> sources.add(new SourceRun<>(each, each.running(), filter, budget.toNanos(), nanoTime)));
     }
 
-    /** Collects on this thread, without a time limit, and whatever other threads do. */
+    /** Collects on this thread, without a time limit. Ignores the calls that other threads are making. */
     public static Outcome runHere(SourceCalls<?> calls) {
         SourceRun<?> run = new SourceRun<>(calls, new RunningCalls(), NameFilter.everything(), 0, System::nanoTime);
         run.work();
@@ -99,7 +99,7 @@ public final class CollectionRun {
         }
     }
 
-    /** Also makes the calls that another scraper needs. */
+    /** Extends this collection to the calls that another scraper needs. */
     public void select(NameFilter filter, Duration budget) {
         sources.forEach(source -> source.select(filter, budget.toNanos()));
     }
@@ -130,13 +130,13 @@ public final class CollectionRun {
     /**
      * Starts no further call, apart from those that {@linkplain HostCall#preparesLaterScrapes() prepare later scrapes}.
      *
-     * @param mayPrepare is asked before each of those
+     * @param mayPrepare is asked before each such call whether it may start
      */
     public void stop(BooleanSupplier mayPrepare) {
         sources.forEach(source -> source.stop(mayPrepare));
     }
 
-    /** Lets go of the values, after {@link #stop}. */
+    /** Releases the collected values. Call it after {@link #stop}. */
     public void release() {
         sources.forEach(SourceRun::release);
     }

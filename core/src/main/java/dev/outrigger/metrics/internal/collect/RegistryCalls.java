@@ -25,10 +25,10 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
     /** Bisection finds one collector that throws among a thousand in twenty calls. */
     private static final int PARTS_IF_THROWN = 2;
 
-    /** More parts, since each step of the search for a collector that hangs costs time and a thread. */
+    /** The search for a collector that hangs splits into more parts, since each step costs time and a thread. */
     private static final int PARTS_IF_HUNG = 16;
 
-    /** Leaves threads for the rest of the registry: a collector that hangs takes one for each of its families. */
+    /** Limits the search's threads, to leave some for the rest of the registry. A hanging collector blocks one for each of its families. */
     private static final int MAX_SEARCHING = RunningCalls.MAX_OF_SOURCE - 20;
 
     private final Registry registry;
@@ -37,7 +37,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
     /** The families of calls that have failed, until a call with them succeeds. */
     private final Set<Part> suspects = ConcurrentHashMap.newKeySet();
 
-    /** @param suffixes of the names of samples, if the registry passes these to the filter too */
+    /** @param suffixes the suffixes of sample names, if the registry passes sample names to the filter too */
     public RegistryCalls(Registry registry, List<SampleSuffix> suffixes) {
         this.registry = registry;
         this.suffixes = suffixes;
@@ -52,7 +52,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
         /** Collects the families with a name that a filter accepts. */
         List<CollectionResult> collect(Predicate<String> names);
 
-        /** Returns a call that leads to one for each collector, if the registry tells them. */
+        /** Returns a call that expands into one call for each collector. Empty if the registry cannot list its collectors. */
         default Optional<HostCall<CollectionResult>> collectors() {
             return Optional.empty();
         }
@@ -103,7 +103,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
 
     private HostCall.Result<CollectionResult> divide(List<Part> parts, boolean hangs) {
         int most = hangs ? PARTS_IF_HUNG : PARTS_IF_THROWN;
-        int count = parts.size() < 2 * most ? parts.size() : most; // Spares a last step for a few pairs.
+        int count = parts.size() < 2 * most ? parts.size() : most; // Avoids an extra step for a few pairs.
         List<PartsCall> calls = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             calls.add(new PartsCall(
@@ -115,7 +115,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
     /** The names that one family uses. */
     private record Part(String base, Set<String> names) {}
 
-    /** Collects everything that is no suspect: normally the whole registry. */
+    /** Collects all families except the suspects. Normally that is the whole registry. */
     private final class RestCall implements HostCall<CollectionResult> {
 
         private final Set<String> excluded;
@@ -147,7 +147,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
             return Optional.of(HostCall.of("", "names", () -> divide(parts(names()), hangs)));
         }
 
-        /** The registry passes each name to the filter, which accepts none. That calls only the collectors of which it knows no name. */
+        /** Lists the names with a filter that rejects them all. The registry then calls only the collectors whose names it does not know. */
         private List<String> names() {
             Set<String> names = new LinkedHashSet<>();
             registry.collect(name -> {

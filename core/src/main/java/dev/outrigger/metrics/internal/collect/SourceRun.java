@@ -94,7 +94,7 @@ public final class SourceRun<T> {
         }
     }
 
-    /** Also makes the calls that another scraper needs. */
+    /** Extends this collection to the calls that another scraper needs. */
     void select(NameFilter other, long otherBudgetNanos) {
         synchronized (running) {
             budgetNanos = Math.max(budgetNanos, otherBudgetNanos);
@@ -155,7 +155,7 @@ public final class SourceRun<T> {
         return new Outcome(families, filtered);
     }
 
-    /** Lets go of the values: a call that never returns would keep them for ever. */
+    /** Releases the collected values. Otherwise a call that never returns would keep them in memory forever. */
     void release() {
         synchronized (running) {
             roots.forEach(CallNode::release);
@@ -237,7 +237,10 @@ public final class SourceRun<T> {
         return true;
     }
 
-    /** A host that is only slow is spared the fallback from its second collection on. */
+    /**
+     * Starts the fallback once a call has used half of its time and has outlasted the last slow answer by a quarter. So a host that is only slow
+     * needs no fallback from its second collection on.
+     */
     private void fallBackIfLate(CallNode<T> node, long now) {
         long waited = now - node.startNanos;
         if (waited >= startNanos + budgetNanos - now && waited > running.slowAnswerNanos * 5 / 4) {
@@ -319,7 +322,7 @@ public final class SourceRun<T> {
         return () -> new NotCalledException(reason);
     }
 
-    /** Has no stack, which would not show the cause. */
+    /** Reports a call that was never made. It has no stack trace, since that would not show the cause. */
     private static final class NotCalledException extends TimeoutException implements ExpectedFailure {
 
         private static final long serialVersionUID = 1;

@@ -9,7 +9,7 @@ import javax.management.ObjectName;
 /** Finds out whether the MBeans of a source have changed, mostly without a query. For one thread at a time. */
 final class BeanChangeDetector {
 
-    /** To query the names of thousands of MBeans takes a quarter of a scrape. */
+    /** Queries are spaced out, because querying the names of thousands of MBeans takes a quarter of a scrape's time. */
     private static final int SCRAPES_UNTIL_QUERY = 4;
 
     private final Function<MBeanServer, Set<ObjectName>> query;
@@ -23,7 +23,7 @@ final class BeanChangeDetector {
     /** Returns the names that match now, unless they are the known ones. Called once for each scrape. */
     Optional<Set<ObjectName>> changed(MBeanServer server, Set<ObjectName> known) {
         int count = server.getMBeanCount();
-        // An MBean that is not known can have made way for a new one. If all are known, that cannot happen unnoticed.
+        // A new MBean can replace an unknown one without changing the count. If all are known, any change is noticed.
         boolean recent = count == known.size() || scrapesLeft-- > 0;
         if (count == mbeanCount && recent && areRegistered(server, known)) {
             return Optional.empty();

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JmxBeanReader {
 
-    /** Some hosts add attributes to an MBean that is there already. */
+    /** How often the list of attributes is read again. Some hosts add attributes to an MBean that is already registered. */
     static final int SCRAPES_UNTIL_REFRESH = 4;
 
-    /** An MBean that declares its attributes as fixed can only be replaced by another one of the same name. */
+    /** The interval for an MBean that declares its attributes as fixed. They change only if another MBean of the same name replaces it. */
     static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
 
     private final ObjectName name;
@@ -44,18 +44,17 @@ public final class JmxBeanReader {
     /** The attributes that may hold numbers. */
     private volatile String[] attributes = {};
 
-    /** Those that are asked for in one call. The others threw: that call would hide why, and run their getters a second time. */
+    /** The attributes to read in one bulk call. Omits those that threw: the bulk call would hide the cause, and their getters would run twice. */
     private String[] together = {};
 
-    /** The same as {@link #attributes}, if the host has excluded some. */
+    /** The {@link #attributes} as a set if the host has excluded some attributes of this MBean; otherwise empty. */
     private Set<String> wanted = Set.of();
 
-    /** Some MBeans return attributes that they do not declare. */
+    /** Whether the MBean returns attributes that it does not declare. */
     private volatile boolean returnsOthers;
 
     private final AtomicInteger scrapesLeft = new AtomicInteger();
 
-    /** Creates the memory of an MBean that was not read yet. */
     public JmxBeanReader(ObjectName name, JmxSelection selection) {
         this.selection = selection;
         this.name = name;
@@ -63,13 +62,13 @@ public final class JmxBeanReader {
         this.kind = new Kind(name.getDomain(), name.getKeyProperty("type"), null);
     }
 
-    /** What came of reading an MBean. Immutable, and without its values. */
+    /** The samples and failures from reading an MBean. Immutable. Holds no reference to the objects that the MBean has returned. */
     public static final class Numbers {
 
         final ObjectName bean;
         final List<Sample> samples;
 
-        /** What is left out and why, named after the MBean or after it and an attribute. */
+        /** What is left out and why. Each entry has the name of the MBean, and that of the attribute if only one is affected. */
         final List<FailedFamily> losses;
 
         Numbers(ObjectName bean, List<Sample> samples, List<FailedFamily> losses) {
@@ -86,7 +85,7 @@ public final class JmxBeanReader {
         return name;
     }
 
-    /** What all series of this MBean begin with; two MBeans must not have the same, or one would repeat the other's series. */
+    /** Returns what all series of this MBean begin with. It must be unique, or two MBeans would produce duplicate series. */
     public String identity() {
         return names.identity();
     }
@@ -97,8 +96,8 @@ public final class JmxBeanReader {
     }
 
     /**
-     * Tells whether a scrape with this filter must read the MBean. A scrape that skips an MBean of a requested domain counts towards
-     * the next look at its attributes, so that a new one is found.
+     * Tells whether a scrape with this filter must read the MBean. A scrape that skips an MBean of a requested domain counts towards the next
+     * refresh of its attributes, so that a new attribute is found.
      */
     boolean isSelectedBy(NameFilter filter) {
         if (filter.names().isEmpty()) {
@@ -121,7 +120,7 @@ public final class JmxBeanReader {
         } catch (InstanceNotFoundException e) {
             scrapesLeft.set(0);
             return new Numbers(name, List.of(), List.of()); // It was unregistered a moment ago.
-        } catch (Throwable e) { // An MBean is anybody's code, and any error of it is to cost its own numbers only.
+        } catch (Throwable e) { // An MBean can run any code. Its errors must not affect other MBeans.
             return failed(e);
         }
     }
@@ -146,12 +145,12 @@ public final class JmxBeanReader {
             } catch (JMException | RuntimeException e) {
                 List<String> others = new ArrayList<>(Arrays.asList(together));
                 if (others.remove(attribute) && e instanceof AttributeNotFoundException && !refreshed) {
-                    scrapesLeft.set(0); // It has other attributes by now.
+                    scrapesLeft.set(0); // The MBean's attributes have changed.
                     return readAttributes(server);
                 }
                 together = others.toArray(new String[0]);
                 absent++;
-                if (e instanceof SecurityException) { // Of the server. If it refuses all attributes, that is one loss.
+                if (e instanceof SecurityException) { // If the server refuses all attributes, one failure is reported.
                     fault = e;
                 }
                 if (!meansNoValue(e)) {
@@ -168,9 +167,9 @@ public final class JmxBeanReader {
     }
 
     /**
-     * A getter of a primitive type cannot return null. The JDK's memory pools say that they have no thresholds with the first
-     * exception. Tomcat's socket options that nobody has set throw the second, when their field is unboxed. The third
-     * comes from an attribute that Tomcat still declares after it has removed the getter.
+     * Tells whether an exception only means "no value", since a getter of a primitive type cannot return null. The JDK's memory pools throw
+     * UnsupportedOperationException if they have no thresholds. Tomcat throws NullPointerException when it unboxes an unset socket option, and
+     * NoSuchMethodException for an attribute that it still declares after it has removed the getter.
      */
     private static boolean meansNoValue(Exception failure) {
         return failure.getCause() instanceof UnsupportedOperationException
@@ -195,18 +194,18 @@ public final class JmxBeanReader {
         scrapesLeft.set((fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1);
     }
 
-    /** The loader only spares reads of attributes without numbers. Any loader knows the most common such types, those of the JDK. */
+    /** Returns a loader for attribute types. It only serves to skip those without numbers, and any loader knows the most common ones, the JDK's. */
     private @Nullable ClassLoader classLoader(MBeanServer server) throws InstanceNotFoundException {
         try {
             ClassLoader loader = server.getClassLoaderFor(name);
-            // To look a class up without a loader takes a permission too.
+            // Avoids a null loader, because looking up a class with it needs a permission too.
             return loader == null ? JmxBeanReader.class.getClassLoader() : loader;
         } catch (SecurityException e) {
             return JmxBeanReader.class.getClassLoader();
         }
     }
 
-    /** The ids of threads measure nothing. Nor do the lists of the flight recorder, and to read them starts it. */
+    /** Tells whether to read an attribute. Thread ids and the flight recorder's lists are no measurements, and reading the lists starts it. */
     private boolean isWanted(MBeanAttributeInfo attribute) {
         return attribute.isReadable()
                 && attribute.getName() != null
