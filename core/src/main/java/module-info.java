@@ -1,7 +1,6 @@
 /** Health checks, metrics, routes, secrets and tasks, independent of the HTTP server and of the storage of backups. */
-// "module": some packages are exported to modules that are compiled later. "requires-automatic": simpleclient is older
-// than the module
-// system, so its module name comes from its file name.
+// "module": some packages are exported to modules that are compiled later.
+// "requires-automatic": simpleclient is older than the module system, so its module name comes from its file name.
 @SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"})
 module dev.outrigger.core {
     exports dev.outrigger.cluster;

@@ -32,7 +32,7 @@ public final class Settings {
 
     static final String VARIABLE_PREFIX = "OUTRIGGER_";
 
-    /** What Kubernetes sets for a Service, and Docker for a link, whose name is or begins with {@code outrigger}. Matches name and value. */
+    /** Matches {@code NAME=value} of variables that Kubernetes sets for a Service, or Docker for a link, whose name begins with "outrigger". */
     private static final Pattern SERVICE_LINK = Pattern.compile(
             "(?s)OUTRIGGER_(SERVICE_.*|([^=]+_)?(SERVICE_(HOST|PORT)[_=].*|PORT_\\d+_.*|PORT=\\w+://.*|NAME=/[^/]+/.+))");
 
@@ -218,7 +218,7 @@ public final class Settings {
         return new IllegalArgumentException(value.place + visible(message), cause);
     }
 
-    /** Hides private keys, and shows invisible characters. Otherwise a message would refuse what looks right, such as a number with a no-break space. */
+    /** Hides private keys, and escapes invisible characters. Otherwise a refused value, such as a number with a no-break space, looks right. */
     private static String visible(String text) {
         return INVISIBLE
                 .matcher(PRIVATE_KEY.matcher(text).replaceAll("$1…"))

@@ -32,7 +32,7 @@ final class SettingsFile {
     /** A backslash that makes no sense as an escape in a path. Pairs of backslashes must be removed first. */
     private static final Pattern LOST_BACKSLASH = Pattern.compile("\\\\(?!u\\p{XDigit}{4})[\\p{L}\\d._$]");
 
-    /** After a value in quotes, or after one without any. */
+    /** Matches a trailing comment that follows a closing quote, or a value without quotes. */
     private static final Pattern COMMENT = Pattern.compile("(?s)(.*?[\"']|[^\"']*?)\\s+#.*");
 
     private static final Pattern HASH_OUTSIDE_QUOTES = Pattern.compile("(^|,)(?!\\s*[\"'])[^,]*\\s#");
@@ -107,7 +107,7 @@ final class SettingsFile {
         return properties;
     }
 
-    /** The name of a file may contain {@code #}, so there a comment can only follow quotes. */
+    /** Removes a trailing comment. A file name may contain {@code #}, so a comment after a file name is recognised only if the name is quoted. */
     private static Value withoutComment(Entry entry) {
         String place = entry.value.place();
         String name = entry.value.name();

@@ -70,7 +70,7 @@ final class AccessConfig {
     /**
      * Checks the settings against the routes.
      *
-     * @param listeners that of the main address first
+     * @param listeners all listeners, beginning with the one for the main address
      * @throws IllegalArgumentException if no route has an anonymous path, or if other machines could write without authentication
      */
     void validate(RouteTable table, List<Listener> listeners) {

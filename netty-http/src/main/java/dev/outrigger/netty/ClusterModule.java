@@ -99,7 +99,8 @@ final class ClusterModule {
                         .isPresent(),
                 config.nanoTime);
         LocalShards localShards = LocalShards.of(monitor, config.nanoTime);
-        // While the cluster does not answer, the route cannot say that this node may go down. Nobody else should.
+        // While the cluster does not answer, the route for restart safety cannot call a restart safe. So the summary
+        // for other members does not either.
         SummaryRoute summary = SummaryRoute.of(
                 monitor,
                 problemTimes,

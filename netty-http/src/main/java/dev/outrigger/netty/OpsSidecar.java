@@ -55,7 +55,7 @@ public final class OpsSidecar implements AutoCloseable {
     private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Open when one caller has waited for load balancers, so that no other one needs to. */
+    /** Released when one caller has waited for the drain delay, so that other callers need not wait again. */
     private final CountDownLatch drained = new CountDownLatch(1);
 
     OpsSidecar(Parts parts) {

@@ -130,7 +130,7 @@ public final class OpsSidecarBuilder implements Registrar {
                 .orElseThrow(IllegalArgumentException::new);
     }
 
-    /** The rules for certificates of clients stay as the code has set them. */
+    /** Applies the certificate and its key. Keeps the rules for client certificates that the host has set. */
     private void applyCertificate(Settings settings) {
         settings.ifSet(Setting.CERTIFICATE_FILE, certificate -> {
             Path key = settings.value(Setting.KEY_FILE).map(Path::of).orElseThrow(IllegalArgumentException::new);
@@ -636,8 +636,8 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>{@link #anonymous}, the list of routes and the OpenAPI document apply to the result. The status page and other
      * members still ask for the usual paths. Later releases add routes, so select routes by their path or access.
-     * Such a route gives way to one that an editor adds, as it does for {@link #route}. It counts as the library's
-     * while it has its method, path and summary.
+     * If an editor adds a route at the path of such a new route, the library moves its own, as for {@link #route}. An
+     * edited route counts as the library's as long as it keeps its method, path and summary.
      *
      * <p>A route must keep its {@linkplain Route#lane() lane}. A wrapper may call a handler later and on another
      * thread, unless the lane is {@link dev.outrigger.http.Lane#LOOP}.
@@ -784,7 +784,7 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Sets how long a failing liveness check is excused at most when a backup or restore pauses the host. The node is
      * then not ready, but stays live. The grace begins when the job asks for the write lock or closes a table. After
-     * the pause, the check gets its {@linkplain CheckOptions#rise(int) rise} calls, and the node is dead only if
+     * the pause, the check may take {@linkplain CheckOptions#rise(int) rise} calls to pass. The node stays live unless
      * {@linkplain CheckOptions#fall(int) fall} calls in a row have failed since. Until the check passes again, no retry
      * and no other job extends this limit. A check that failed before the pause gets no grace.
      *

@@ -99,7 +99,7 @@ final class SidecarAssembly {
     private final ClusterModule cluster;
     private final RequestMetrics requestMetrics;
 
-    /** Some routes show the table that they are part of. */
+    /** Set after the routes are created, because some routes show the table that they are part of. */
     private final AtomicReference<RouteTable> routeTable = new AtomicReference<>();
 
     /** Has no routes until {@link #routeTable} is set. */
@@ -194,7 +194,7 @@ final class SidecarAssembly {
     private OpsSidecar start(HealthRoutes health, SidecarContext context, Optional<RunRecorder> runRecorder) {
         List<ListenerConfig> listenerConfigs =
                 listenerConfigs(health, context, runRecorder.flatMap(RunRecorder::previous));
-        // Both use the time in which the event loop is still being opened.
+        // The next two steps run while another thread is still opening the event loop.
         monitor.start();
         FailureWarmUp.initialize(SidecarServer.classesOfARequest());
         SidecarServer server = SidecarServer.bind(listenerConfigs, listenerStart.channel(), health::tick);
@@ -284,12 +284,12 @@ final class SidecarAssembly {
             edited = editor.apply(List.copyOf(edited));
         }
         List<Route> resolved = new ArrayList<>(RouteClashes.resolveEdited(routes, edited, hostRoutes, names));
-        // The status page takes the first path for the prefix of all.
+        // The root route must come first, because the status page uses the first path as the prefix of all paths.
         resolved.sort(Comparator.comparing(route -> !route.path().toString().equals("/")));
         return resolved;
     }
 
-    /** Returns all routes, and completes the list of the host's. Each other one is the library's, and gives way unless its name is fixed. */
+    /** Returns all routes, and completes {@code hostRoutes}. All others are the library's, and move in a clash unless their names are fixed. */
     private List<Route> routes(
             HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun, List<Route> hostRoutes) {
         List<Route> extensionRoutes = new ArrayList<>();
@@ -328,7 +328,7 @@ final class SidecarAssembly {
             routes.addAll(SecretRoutes.of(
                     config.secrets.get(), config.adminPrefix, config.isSingleNode(), context::isDraining));
         }
-        // Before the routes of the host and of extensions, which may have dry runs without describing them.
+        // Guards only the routes so far. Those of the host and of extensions may have dry runs without describing them.
         routes = new ArrayList<>(DryRunGuard.protect(routes));
         routes.addAll(extensionRoutes);
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
@@ -337,7 +337,7 @@ final class SidecarAssembly {
         return RouteClashes.resolve(routes, hostRoutes, names);
     }
 
-    /** Reads the settings and asks the host's sources for their names now. The sidecar's own sources wait for the first scrape. */
+    /** Reads the settings and the names of the host's sources now. The supplier creates the sidecar's own sources at the first scrape. */
     private Supplier<MetricsCollector> collector(HealthRoutes health, List<MetricsSource> extensionMetrics) {
         String prefix = config.metricsPrefix;
         Optional<SecretStore> secrets = config.secrets;

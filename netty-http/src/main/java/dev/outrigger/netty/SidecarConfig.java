@@ -158,7 +158,7 @@ final class SidecarConfig {
         return new BackupSettings(operatorSettings);
     }
 
-    /** Backups bring their own check of the settings. Called when all extensions are installed. */
+    /** Adds a check for unused backup settings, unless installed backups have added their own. Called when all extensions are installed. */
     void checkBackupSettings() {
         if (!operatorSettings.isEmpty() && !health.hasLibraryCheck(BackupSettings.CHECK)) {
             backupSettings()

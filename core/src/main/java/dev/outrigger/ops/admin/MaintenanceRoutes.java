@@ -67,7 +67,7 @@ public final class MaintenanceRoutes {
         return Operation.of("status").responses(200, description, Response.JSON, SCHEMA);
     }
 
-    /** Returns a gate to register as the library's. It has been open, so that {@code /startup} never waits for it. */
+    /** Returns the gate, to be registered as a gate of the library. It starts open, so that {@code /startup} never waits for it. */
     public static ReadinessGate newGate() {
         return ReadinessGate.opened(GateReport.MAINTENANCE);
     }
@@ -97,7 +97,7 @@ public final class MaintenanceRoutes {
 
     private synchronized Response begin(Request request) {
         String reason = reason(request);
-        if (probes.get().isDraining()) { // The caller would rely on a maintenance that the next process does not have.
+        if (probes.get().isDraining()) { // The maintenance would be lost in the restart, but the caller relies on it.
             throw Problem.busy(
                             "The node is draining, and a maintenance would end with its process. Send the request again after the restart.",
                             RETRY_SECONDS)
@@ -135,7 +135,7 @@ public final class MaintenanceRoutes {
         return request.principal().map(Principal::name).orElse("an anonymous caller");
     }
 
-    /** A gate publishes its change before it returns. If that has failed, as for lack of memory, the monitor tries again later. */
+    /** Checks that the probes show the change. A gate publishes it at once; if that fails, as for lack of memory, the monitor retries later. */
     private Response confirm(Request request, Optional<String> reason) {
         HealthReport report = probes.get();
         if (!report.maintenanceReason().equals(reason)) {

@@ -81,8 +81,8 @@ final class CheckJson {
     }
 
     /**
-     * Returns a document that shows these checks, with their present ages. That is much cheaper than encoding it again, since a probe comes
-     * too seldom for the encoder to become hot. Empty if the host has named a check or a detail like the field of the age.
+     * Updates the ages of these checks in an encoded document. That is much cheaper than encoding it again, since probes are too rare for
+     * the JIT to compile the encoder. Returns empty if the host has named a check or a detail {@code age_ms}.
      */
     static Optional<byte[]> replaceAges(byte[] document, List<CheckReport> checks) {
         String text = new String(document, ISO_8859_1); // Keeps each byte as it is.

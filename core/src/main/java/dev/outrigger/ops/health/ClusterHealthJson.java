@@ -54,7 +54,7 @@ final class ClusterHealthJson {
                 .optionalObject("shards", member.shards(), (fields, shards) -> write(fields, shards, names));
     }
 
-    /** Writes a member, with null for what it does not tell. */
+    /** Writes a member. Fields that the member does not report are null. */
     private static void write(JsonWriter json, MemberRow row) {
         Optional<MemberDetails> details = row.details();
         Optional<ShardSummary> shards = row.summary().flatMap(MemberSummary::shards);
@@ -95,7 +95,6 @@ final class ClusterHealthJson {
                 .named("AffectedShards");
     }
 
-    /** The schema of the object. */
     static JsonSchema schema() {
         return JsonSchema.object()
                 .field("members", JsonSchema.integer())

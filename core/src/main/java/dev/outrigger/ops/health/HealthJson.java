@@ -62,7 +62,7 @@ class HealthJson {
             writeProgress(json, report);
             writeChecks(json, report, detailLevel);
             json.strings("warnings", warnings);
-            // In the first second nobody needs help, and the start of the node is not slowed down by these texts.
+            // The problems are left out in the first second: nobody needs them yet, and they would slow down the start.
             if (detailLevel == DetailLevel.FULL
                     && !report.isReady()
                     && report.uptime().toSeconds() > 0) {
@@ -139,7 +139,6 @@ class HealthJson {
                         .field("phase", progress.get().phase()));
     }
 
-    /** The schema of {@code /health}. */
     static JsonSchema healthSchema() {
         return JsonSchema.object()
                 .field("ok", JsonSchema.bool())
@@ -154,7 +153,6 @@ class HealthJson {
                 .named("Health");
     }
 
-    /** The schema of {@code /ready}. */
     static JsonSchema readySchema() {
         return withProgress(JsonSchema.object(), "ready", "not_ready")
                 .field("checks", JsonSchema.mapOf(CheckJson.schema()))
@@ -170,7 +168,6 @@ class HealthJson {
                 .named("Readiness");
     }
 
-    /** The schema of {@code /startup}. */
     static JsonSchema startupSchema() {
         return withProgress(JsonSchema.object(), "started", "starting").named("Startup");
     }

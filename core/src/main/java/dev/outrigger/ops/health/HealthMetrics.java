@@ -80,7 +80,7 @@ public final class HealthMetrics {
                 state -> state.name.equals(current) ? 1 : 0);
     }
 
-    /** A state of the life cycle. The first scrape encodes the labels for all others. */
+    /** A state of the life cycle. Its labels are encoded once, at the first scrape. */
     private record State(String name, Labels labels) {
 
         static final List<State> ALL = NodeStatus.lifecycles().stream()

@@ -222,7 +222,7 @@ public final class HealthRoutes {
     }
 
     /**
-     * Encodes a failure, as {@link FailureWarmUp} explains. Must run before the host gets control back: if the host has used up
+     * Encodes a sample failure, as {@link FailureWarmUp} explains. Must run before the host gets control back: if the host has used up
      * the heap by then, the warm-up itself causes what it is meant to prevent.
      */
     public void warmUp() {

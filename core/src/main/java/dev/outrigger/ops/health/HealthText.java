@@ -48,9 +48,7 @@ final class HealthText {
         return appendResult(text, title, report.isReady(), warnings);
     }
 
-    /**
-     * @param decides whether a check that does not pass makes the verdict bad
-     */
+    /** @param decides whether a check that does not pass makes the verdict bad */
     private static void appendChecks(
             StringBuilder text,
             String title,
@@ -67,7 +65,7 @@ final class HealthText {
                             .append(check.last().isEmpty() ? "no result yet" : reason(check, detailLevel));
                 case UNHEALTHY, HUNG, STALE -> text.append(" failed: ").append(reason(check, detailLevel));
             }
-            // An excused check counts again later, and a warning says so.
+            // The verdict depends on an excused check again when its grace ends, and a warning says so.
             if (!check.status().isPassing()
                     && !decides.test(check)
                     && check.excusedBy().isEmpty()) {

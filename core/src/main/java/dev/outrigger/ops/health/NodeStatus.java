@@ -54,7 +54,7 @@ public final class NodeStatus {
             ProblemTimes times,
             BooleanSupplier leaveHasFailed) {}
 
-    /** What the status says first, with the names of the line that explains it and of the check that reports the same. It changes no probe. */
+    /** A notice at the top of the status. It names the status line that explains it and the check that reports it too. It affects no probe. */
     record Headline(String text, String line, Optional<String> check) {}
 
     NodeStatus(Sources sources) {
@@ -131,7 +131,7 @@ public final class NodeStatus {
         return join(first, leaveHasFailed ? StatusProblems.LEAVE_FAILED : why);
     }
 
-    /** Returns the message for a reader who also sees the headline, the failing checks, the maintenance and these problems. */
+    /** Returns the message without what the reader sees elsewhere: the headline, the failing checks, the maintenance and the given problems. */
     String shortMessage(List<StatusProblems.Entry> shown) {
         boolean inMaintenance =
                 health() == OverallStatus.HEALTHY && report.maintenanceReason().isPresent();

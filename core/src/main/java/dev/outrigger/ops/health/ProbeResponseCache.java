@@ -28,16 +28,16 @@ final class ProbeResponseCache {
 
     static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** So many ticks must find a request unanswered before the monitor counts as stalled. They always fit into its five seconds. */
+    /** The monitor counts as stalled only after this many ticks without the requested heartbeat. They always fit into the five seconds. */
     private static final int UNANSWERED_TICKS = 3;
 
-    /** The same after a pause, in which the monitor could not answer: the late tick, and two seconds of fast ones. */
+    /** The number of such ticks after a JVM pause, in which the monitor could not answer: the delayed tick, and two seconds of fast ticks. */
     private static final int UNANSWERED_TICKS_AFTER_PAUSE = 9;
 
-    /** So long a time between two ticks shows a pause of the JVM. */
+    /** A gap of this length between two ticks means that the JVM was paused. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_250);
 
-    /** Long enough that no busy machine is the cause, since the event loop works all that time. */
+    /** After this time the monitor counts as dead. A busy machine cannot be the cause, since the event loop has run all that time. */
     static final long DEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final HealthMonitor monitor;
@@ -60,7 +60,7 @@ final class ProbeResponseCache {
     /** How long the event loop has run since the monitor last worked. Used on the event loop only. */
     private long silenceNanos;
 
-    /** The ticks since the monitor was asked for a heartbeat in vain. Used on the event loop only. */
+    /** The number of ticks for which a request for a heartbeat has been unanswered. Used on the event loop only. */
     private long unansweredTicks;
 
     /** Whether the JVM was paused since the monitor last worked. Used on the event loop only. */
@@ -82,7 +82,7 @@ final class ProbeResponseCache {
         monitor.addListener(this::onReport);
     }
 
-    /** Encodes what the probes say if the monitor stops for lack of memory, as long as there is some. */
+    /** Encodes the responses for a dead monitor in advance, because the monitor may stop when no memory is left to encode them. */
     void prepareForDeadMonitor() {
         dead = ProbeResponses.first(HealthReport.ofDeadMonitor(), healthJson);
     }
@@ -91,7 +91,7 @@ final class ProbeResponseCache {
         return requireNonNull(latest.get());
     }
 
-    /** Returns the latest responses, and has {@code /ready} of the next report encoded in advance. */
+    /** Returns the latest responses. Also records the probe, so that {@code /ready} is encoded as soon as the next report is published. */
     ProbeResponses latestForProbe(DetailLevel detailLevel) {
         if (probed == null) {
             probed = detailLevel;
@@ -99,7 +99,7 @@ final class ProbeResponseCache {
         return latest();
     }
 
-    /** Returns the latest report with the present uptime and ages. That of a stalled monitor stays as it was. */
+    /** Returns the latest report with the present uptime and ages. The report of a stalled monitor is returned unchanged. */
     HealthReport currentReport() {
         HealthReport report = latest().report();
         return report.monitor() == MonitorState.RUNNING ? report.at(Duration.ofNanos(monitor.uptimeNanos())) : report;
@@ -131,7 +131,7 @@ final class ProbeResponseCache {
      * Watches the monitor. Called on the event loop.
      *
      * @param runNanos how long the event loop has run since the last call; pauses count as 2.25 seconds at most
-     * @return whether the monitor was asked for a heartbeat in vain
+     * @return whether a request for a heartbeat is still unanswered
      */
     boolean tick(long runNanos) {
         ProbeResponses responses = latest();
@@ -190,7 +190,7 @@ final class ProbeResponseCache {
         }
     }
 
-    /** A report that another thread than the monitor's has published does not show that the monitor works again. */
+    /** Publishes a report. A stalled monitor stays stalled if another thread has made the report, which then has no new heartbeat. */
     private void onReport(HealthReport report) {
         replace(previous -> {
             boolean sameHeartbeat = report.heartbeat() == previous.report().heartbeat();

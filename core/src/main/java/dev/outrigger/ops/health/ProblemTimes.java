@@ -23,23 +23,23 @@ import java.util.Set;
 
 /**
  * Remembers since when each problem exists. A time is exact if this node saw the subject without the problem just before. Otherwise the problem
- * may be older: it was there when this process started, or its member does not tell. Safe for use by any thread.
+ * may be older: it was there when this process started, or its member reports no time. Safe for use by any thread.
  */
 public final class ProblemTimes {
 
-    /** If the cluster was not looked at for longer, this process has paused, and a member may have gone at any time in between. */
+    /** A longer gap between two observations of the cluster means that this process was paused. A member may have gone at any time in it. */
     private static final Duration MAX_GAP = Duration.ofSeconds(10);
 
     private final HealthMonitor monitor;
     private final InstantSource clock;
 
-    /** The problems of this node, by {@link #key}. Replaced by one publishing thread after the other. */
+    /** The problems of this node, by {@link #key}. Replaced by the threads that publish reports, one at a time. */
     private volatile Map<String, Since> own = Map.of();
 
-    /** Used by one publishing thread after the other. */
+    /** Used by the threads that publish reports, one at a time. */
     private HealthReport lastReport;
 
-    /** The problems for which no member tells a time. Replaced by the thread that observes the cluster. */
+    /** The problems for which no member reports a start time. Replaced by the thread that observes the cluster. */
     private volatile Map<String, Since> observed = Map.of();
 
     /** The members that were there at the last observation. Used by the thread that observes the cluster. */
@@ -54,7 +54,7 @@ public final class ProblemTimes {
         this.lastReport = monitor.report();
     }
 
-    /** Returns the times of a monitor's problems, and subscribes them to its reports. Call it before other listeners that use the times are added. */
+    /** Returns an instance that is subscribed to the monitor's reports. Call this before adding other listeners that use the times. */
     public static ProblemTimes of(HealthMonitor monitor, InstantSource clock) {
         ProblemTimes times = new ProblemTimes(monitor, clock);
         monitor.addListener(times::onReport);
@@ -126,7 +126,7 @@ public final class ProblemTimes {
         observedAt = now;
     }
 
-    /** Returns the members that are not away, and have told their health. It is not enough that a member counts as answering, since it may not have been asked yet. */
+    /** Returns the members that are not away and have reported their health. One that only counts as answering may not have been asked yet. */
     private static Set<String> presentIn(ClusterHealth cluster) {
         Set<String> there = new HashSet<>();
         for (MemberRow row : cluster.rows()) {

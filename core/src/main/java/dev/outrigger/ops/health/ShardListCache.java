@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Long lists are copied piece by piece, as fast as the client reads, each piece from the newest list. So there are two lists at most, however
  * many slow clients there are: the newest one, and one that is written.
  *
- * <p>All state belongs to the event loop, except for a list while it is written, and what is said otherwise.
+ * <p>All state is confined to the event loop, except for a list while it is written, and for fields whose comment says otherwise.
  */
 final class ShardListCache {
 
@@ -74,9 +74,7 @@ final class ShardListCache {
     private long runCount;
     private long endedAt;
 
-    /**
-     * @param lane runs the calls of the provider
-     */
+    /** @param lane runs the calls of the provider */
     ShardListCache(ShardProvider provider, Executor lane, EventLoopScheduler loop, LongSupplier nanoTime) {
         this.provider = provider;
         this.lane = lane;
@@ -85,18 +83,16 @@ final class ShardListCache {
         this.endedAt = nanoTime.getAsLong() - MAX_AGE_NANOS;
     }
 
-    /**
-     * @param firstRun the number of the first run whose list is new enough
-     */
+    /** @param firstRun the number of the first call of the provider whose list is new enough for this request */
     private record Waiter(ShardListResponse pending, CompletableFuture<Response> response, long firstRun) {}
 
-    /** Has later requests answered from a call of the provider that begins after this one. Called on any thread. */
+    /** Marks the list as outdated, so that later requests are answered from a new call of the provider. Called on any thread. */
     void invalidate() {
         invalid = true;
     }
 
     /**
-     * Adds the list of shards to a response, now or within half a second. Who asks for a part of them waits for a second.
+     * Adds the list of shards to a response, now or within half a second. A request for a page of the list waits for up to a second.
      *
      * @param hung whether a call of the provider hangs, so that no further thread should be blocked by it
      */
@@ -126,7 +122,7 @@ final class ShardListCache {
         }
     }
 
-    /** Called on the event loop, when there is a latest list. It stays until the body is closed. */
+    /** Keeps the latest list in memory until {@link #bodyClosed()}. Called on the event loop, and only if there is such a list. */
     void bodyOpened() {
         openBodies.incrementAndGet();
     }
@@ -144,7 +140,7 @@ final class ShardListCache {
             if (list == latest) {
                 return list;
             }
-            list.removeReader(); // It was replaced in between, and may be written already.
+            list.removeReader(); // The list was replaced meanwhile, and the ops lane may already be overwriting it.
         }
     }
 

@@ -34,7 +34,7 @@ final class StatusProblems {
      */
     record Entry(Optional<String> member, MemberProblem problem, Optional<PeerFault> fault) {
 
-        /** Returns what stays the same while the problem lasts. A stopped member can be unreachable first, and silent later. */
+        /** Returns a key that is stable while the problem lasts. All kinds of absence share one, since a stopped member can go through several. */
         String key() {
             return member.orElse("") + " " + (isAbsence() ? "away" : problem.reason());
         }

@@ -47,7 +47,7 @@ import java.util.function.Supplier;
  */
 public final class StatusText implements Handler {
 
-    /** The logger is looked up when it is needed, because a static initialiser that meets a full heap fails for good. */
+    /** The logger is looked up on demand, because a static initialiser that runs out of memory leaves its class unusable. */
     private static final String LOGGER = "outrigger.health";
 
     private static final int MAX_MEMBERS = 20;

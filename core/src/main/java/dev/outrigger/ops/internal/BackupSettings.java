@@ -40,7 +40,7 @@ public record BackupSettings(List<Settings> sources) {
         return setting.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Lists settings for a message. It has no values, since an operator may have put a secret into any of them. */
+    /** Lists the names of settings for a message. Omits the values, since an operator may have put a secret into any of them. */
     public static String names(Collection<Setting> settings) {
         return settings.stream().map(BackupSettings::name).sorted().collect(Collectors.joining(", "));
     }

@@ -20,7 +20,7 @@ final class ExpositionBody implements BodyStream {
     /** Null after {@link #abort()}, so that its snapshot can be collected as garbage. */
     private volatile @Nullable Exposition exposition;
 
-    /** @param firstPiece of the exposition, if it was written before */
+    /** @param firstPiece the first piece of the exposition, if the caller has already taken it */
     ExpositionBody(Exposition exposition, Optional<ByteBuffer> firstPiece, ScrapeMemoryLimit open) {
         this.exposition = exposition;
         this.firstPiece = firstPiece;

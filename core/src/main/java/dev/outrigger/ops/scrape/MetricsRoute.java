@@ -123,7 +123,7 @@ public final class MetricsRoute implements NonBlockingHandler {
             collection.cancel(false);
         };
         try {
-            // Before the collection starts: if it had ended already, the event loop would write the metrics.
+            // Registered before the collection starts. If it had ended already, the event loop would write the metrics.
             collection.whenComplete((collected, failure) -> {
                 complete(response, scrape, collected, failure);
                 deadline.cancel();

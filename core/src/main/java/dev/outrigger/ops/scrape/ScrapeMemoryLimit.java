@@ -15,10 +15,10 @@ import java.util.Set;
  */
 final class ScrapeMemoryLimit {
 
-    /** Prometheus servers read in milliseconds what was collected at the same time, so two snapshots are rare. */
+    /** Simultaneous scrapes share a snapshot, and Prometheus reads it in milliseconds, so even two snapshots are rare. */
     static final int MAX_SNAPSHOTS = 4;
 
-    /** An exposition is small up to this length: then it is sent faster if it is complete before. */
+    /** An exposition up to this length counts as small. It is faster to write it completely before it is sent. */
     private static final int SMALL_BYTES = 1024 * 1024;
 
     private volatile boolean latestSmall = true;

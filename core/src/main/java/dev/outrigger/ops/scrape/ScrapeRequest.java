@@ -22,7 +22,6 @@ import java.util.zip.Deflater;
 /**
  * What one scraper asks for. Immutable.
  *
- * @param format the exposition format of the response
  * @param gzip whether the scraper accepts a compressed body
  * @param filter selects the metrics of the response
  * @param timeout how long the scraper waits
@@ -57,7 +56,7 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
         return Duration.ofNanos((long) (seconds * NANOS_PER_SECOND));
     }
 
-    /** Returns how long the scrape waits for the host. A tenth of the timeout is left to write and send, but half a second if that is possible. */
+    /** Returns how long the scrape waits for the host. Leaves a tenth of the timeout to respond: at least 500 ms, but at most half the timeout. */
     Duration timeToCollect() {
         long margin = Math.min(Math.max(timeout.toNanos() / 10, MIN_MARGIN.toNanos()), timeout.toNanos() / 2);
         return timeout.minusNanos(margin);
@@ -78,7 +77,7 @@ record ScrapeRequest(ExpositionFormat format, boolean gzip, NameFilter filter, D
         }
     }
 
-    /** Returns the response to HEAD: that to GET without its length, which is not known without a collection. */
+    /** Returns the response to HEAD. It has no length, since that is not known without collecting the metrics. */
     Response head() {
         return stream(new EmptyBody(), false);
     }

@@ -28,7 +28,7 @@ final class Agent {
 
     private static final long LAST_LINE_MILLIS = 200;
 
-    /** Long enough for the previous process to end. A tool that waited for longer would take the port when the server restarts. */
+    /** How long to wait for the previous process to free the port. A command-line tool that waited longer could take it from a restarting server. */
     private static final Duration PATIENCE_OF_EXPORTER = Duration.ofMinutes(1);
 
     private final Settings settings;
@@ -49,7 +49,7 @@ final class Agent {
         }
         if (arguments.areOfExporter() && arguments.value("port").isEmpty()) {
             String file = arguments.value("exporter-config").orElseThrow();
-            // Refuses openTelemetry, for which this form exists.
+            // jmx_exporter uses a file without a port for openTelemetry. The check refuses that with a specific error.
             ConfiguredExporter.check(file, System.getenv(), line -> {});
             throw new IllegalArgumentException(
                     "The agent's option names a file, but no port. Write [host:]port:file, as in 9404:" + file + ".");
@@ -70,7 +70,7 @@ final class Agent {
         }
     }
 
-    /** The build renames these properties together with Netty, so they do not reach the Netty of the host. */
+    /** Sets the system properties of Netty. The build relocates their names with the shaded Netty, so they do not affect the host's Netty. */
     private static void configureNetty() {
         // Throws if a security manager forbids reflection. Netty would fail later, with an error that hides this cause.
         AccessibleObject.setAccessible(new AccessibleObject[0], true);
@@ -93,14 +93,14 @@ final class Agent {
         if (bindError.isPresent()) {
             requirePortInUse(address, bindError.get());
         }
-        // Only a start finds a bad certificate. All other settings are checked by now, so the host need not wait.
+        // Only a start detects a bad certificate. Without TLS, all settings are checked, so the host need not wait.
         if (settings.value(Setting.CERTIFICATE_FILE).isPresent()
                 || (exporter.isPresent() && exporter.get().hasTls())) {
             startUnlessPortInUse(builder);
         }
         daemon("outrigger-agent-start", () -> startWhenFree(builder, address, System::nanoTime))
                 .start();
-        // No close(): the hooks of the host run at the same time, and it must be seen as live until they end.
+        // The hook only drains. The host's hooks run at the same time, and the node must stay live until they end.
         Thread hook = daemon("outrigger-agent-drain", () -> sidecar.thenAccept(Agent::drain));
         ifPermitted(() -> Runtime.getRuntime().addShutdownHook(hook), "The node will stay ready while it shuts down");
         if (settings.value(Setting.DRAIN_SECONDS).isPresent()) {
@@ -108,7 +108,7 @@ final class Agent {
         }
     }
 
-    /** Refuses an address that waiting will not make usable. */
+    /** Throws unless the bind has failed because the port is in use. Waiting does not help with any other error. */
     private static void requirePortInUse(InetSocketAddress address, String error) {
         Optional<String> inUse = errorOfPortInUse(address.getAddress());
         if (!inUse.equals(Optional.of(error))) {
@@ -134,8 +134,8 @@ final class Agent {
     }
 
     /**
-     * Binds a port twice, and returns the error. Only its message, in the language of the system, tells a port in use from a forbidden port or a
-     * foreign address.
+     * Binds a free port twice to learn this system's message for a port in use. Only that message, which is localised, distinguishes a port
+     * in use from a forbidden port or an address of another machine.
      */
     private static Optional<String> errorOfPortInUse(InetAddress address) {
         try (ServerSocket taken = new ServerSocket(0, 1, address)) {

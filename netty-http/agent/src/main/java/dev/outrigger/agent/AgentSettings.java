@@ -103,7 +103,7 @@ final class AgentSettings {
         return settings;
     }
 
-    /** The exporter ignores these variables. They may be meant for a product that has the library in it. */
+    /** Removes unknown variables and those for backups. jmx_exporter ignores them, and they may be meant for a product that embeds the library. */
     private static Map<String, String> withoutStrays(Map<String, String> environment) {
         Map<String, String> kept = new TreeMap<>(environment);
         kept.entrySet().removeIf(variable -> {
@@ -121,7 +121,7 @@ final class AgentSettings {
         return kept;
     }
 
-    /** Call it without the preset, whose metrics a file of the exporter replaces as a matter of course. */
+    /** Warns of unused settings. Pass the settings without the preset, since it is normal that jmx_exporter's file replaces a preset's metrics. */
     private static void warnOfSettingsWithoutEffect(Settings settings) {
         boolean hasFile = exporterFile(settings).isPresent();
         List<String> unused = hasFile
@@ -142,7 +142,7 @@ final class AgentSettings {
     }
 
     private static Settings of(Map<String, String> arguments) {
-        if (arguments.containsKey("host")) { // Jolokia calls the address so.
+        if (arguments.containsKey("host")) { // This is Jolokia's name for the address.
             throw new IllegalArgumentException("The setting 'host' is unknown. Did you mean address?");
         }
         try {
@@ -176,7 +176,7 @@ final class AgentSettings {
         }
     }
 
-    /** Throws an error that says where a setting comes from, if it is set. */
+    /** Throws if a setting is set. The error says where the setting comes from. */
     static void refuse(Settings settings, String name, String expected) {
         settings.read(name, expected, value -> {
             throw new IllegalArgumentException();

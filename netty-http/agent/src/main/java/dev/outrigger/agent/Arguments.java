@@ -9,19 +9,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The options behind the name of the jar: {@code name=value,…}, or jmx_exporter's {@code [[host:]port:]file}. Faults are kept for later, since they
- * must not end a tool. Runs on Java 8.
+ * The options after the name of the jar: {@code name=value,…}, or jmx_exporter's {@code [[host:]port:]file}. Errors are thrown only by
+ * {@link #all()}, since they must not end a command-line tool that inherits the options. Runs on Java 8.
  */
 final class Arguments {
 
     static final String COMMA_REMEDY =
             "A value with a comma goes into the file named by config=, or into the environment.";
 
-    /** It has a colon before any {@code =} or comma, which no name of a setting has. So the file's name may have both. */
+    /** The form of jmx_exporter. Unlike a setting, it has a colon before any {@code =} or comma, so the file name may contain both. */
     private static final Pattern OF_EXPORTER =
             Pattern.compile("(?s)(?:(?:([\\w.-]+)|\\[([^\\]=,]+)\\]):)?(\\d{1,5}):(.+)");
 
-    /** With this, the exporter opens no port. */
+    /** The form of jmx_exporter that names only a file. With it, jmx_exporter opens no port. */
     private static final Pattern ONLY_FILE = Pattern.compile("(?:[A-Za-z]:)?[^=,:]*\\.(?:ya?ml|json)");
 
     private final boolean ofExporter;

@@ -99,7 +99,7 @@ final class ConfiguredChecks {
         return result.status() != HealthStatus.HEALTHY && !isRefusal(result);
     }
 
-    /** No other result of a {@link JmxCheck} has an action. */
+    /** Tells whether the host has refused access to its MBeans. That is the only result of a {@link JmxCheck} that has an action. */
     private static boolean isRefusal(HealthResult result) {
         return result.action().isPresent();
     }
@@ -152,7 +152,7 @@ final class ConfiguredChecks {
         if (check.equals(exists)) {
             return result.withAction(action.orElseGet(ConfiguredChecks::whileMissing));
         }
-        // The action of a comparison is for a bad value. A node that only starts must not ask for a new disk.
+        // The configured action is for a bad value, not a missing MBean. A starting node must not ask for a new disk.
         return result.withAction(isMissing(exists) ? whileMissing() : action.orElse(null));
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** All that a file of jmx_exporter adds to a sidecar. Without such a file, nothing behind this class is loaded. */
+/** Adds to a sidecar what a file of jmx_exporter configures. Without such a file, the classes that implement this are not loaded. */
 final class ConfiguredExporter {
 
     private final Settings settings;

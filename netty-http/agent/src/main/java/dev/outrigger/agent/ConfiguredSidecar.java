@@ -49,7 +49,7 @@ final class ConfiguredSidecar {
         }
         ConfiguredChecks.addAll(settings, sidecar);
         if (AgentSettings.choice(settings, "maintenance", "false", "true").equals("true")) {
-            // The library refuses this too, but its remedies are methods.
+            // The library refuses this too, but its error recommends Java methods, which the agent's users cannot call.
             if (settings.value(Setting.TOKEN_FILE).isEmpty()
                     && !address(settings).getAddress().isLoopbackAddress()) {
                 AgentSettings.refuse(
@@ -80,7 +80,7 @@ final class ConfiguredSidecar {
                 Integer.parseInt(settings.value(Setting.PORT).orElseThrow()));
     }
 
-    /** Asks Linux first: Java also looks the name up, which can delay the start by many seconds. */
+    /** Returns the machine's name. Tries {@code /proc} first, because Java also resolves the name, which can delay the start by many seconds. */
     private static String hostName() {
         List<Callable<String>> sources = List.of(
                 () -> String.join("", Files.readAllLines(Path.of("/proc/sys/kernel/hostname"))),

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The mapping {@code httpServer} of jmx_exporter's file, and what it makes of a sidecar. Immutable. */
+/** Reads the mapping {@code httpServer} of jmx_exporter's file, and applies it to a sidecar. Immutable. */
 final class ExporterHttp {
 
     private final Optional<ExporterTls> tls;
@@ -27,19 +27,18 @@ final class ExporterHttp {
     /**
      * Reads {@code httpServer}, if the file has it, and opens the key stores that it names. Not for a reload, which leaves the server as it is.
      *
-     * @param root the top of the file
      * @param environment has the values for {@code ${VARIABLE}}
      * @throws IllegalArgumentException with file, line and cause
      */
     static ExporterHttp read(YamlMapping root, Map<String, String> environment) {
-        // The exporter ignores a list or a text. It is refused if it may be a protection that is written wrongly.
+        // jmx_exporter ignores a list or a string here. The agent refuses one that may be a mistyped security setting.
         String written = root.source("httpServer");
         boolean harmless = written.equals("[]")
                 || (root.hasScalar("httpServer") && !written.contains("ssl") && !written.contains("authentication"));
         Optional<YamlMapping> server =
                 harmless ? root.orWarn("httpServer", root::mapping, "a mapping") : root.mapping("httpServer");
-        // The sidecar has its own threads. Any other key there gets a warning, since it may be a protection that is
-        // indented too far.
+        // The known keys below threads are ignored, since the sidecar has its own threads. Any other key there gets a
+        // warning, since it may be a security setting that is indented too far.
         server.flatMap(keys -> keys.orWarn("threads", keys::mapping, "a mapping"))
                 .ifPresent(threads ->
                         List.of("minimum", "maximum", "keepAliveTime").forEach(threads::has));
@@ -51,7 +50,7 @@ final class ExporterHttp {
                         .flatMap(ExporterHttp::metricsPath));
     }
 
-    /** As in the exporter, a key without a value asks for the protection too. */
+    /** Tells whether TLS or authentication is turned on. As in jmx_exporter, a key without a value turns it on too. */
     private static boolean isOn(YamlMapping parent, String key) {
         try {
             return parent.has(key) && parent.flag(key).orElse(true);
@@ -81,7 +80,7 @@ final class ExporterHttp {
         }
     }
 
-    /** Tells whether the file asks for TLS, so that only a start finds all faults. */
+    /** Tells whether the file asks for TLS. Some errors of TLS are found only when the sidecar starts. */
     boolean hasTls() {
         return tls.isPresent();
     }
@@ -89,7 +88,7 @@ final class ExporterHttp {
     /**
      * Sets TLS, the password and the routes. Call it after {@link OpsSidecarBuilder#settings}.
      *
-     * @param settings also {@code exporter-names} and {@code explain-rules} are read from them
+     * @param settings the agent's settings, including {@code exporter-names} and {@code explain-rules}
      * @param exporterArgument whether the agent was given {@code [host:]port:file}
      * @param rules the source with the rules of the file
      * @throws IllegalArgumentException if a setting does not fit the file or the address
@@ -97,7 +96,8 @@ final class ExporterHttp {
     void applyTo(OpsSidecarBuilder sidecar, Settings settings, boolean exporterArgument, JmxSource rules) {
         boolean tokens = settings.value(Setting.TOKEN_FILE).isPresent();
         boolean loopback = ConfiguredSidecar.address(settings).getAddress().isLoopbackAddress();
-        // Nobody has chosen to open the other routes: the exporter has none, and its password covers the whole port.
+        // Serves only metrics and probes, since the operator has not chosen to expose more: jmx_exporter has no other
+        // routes, and its password protects the whole port.
         boolean restricted = !tokens && (password.isPresent() || (exporterArgument && !loopback));
         Set<String> metricsPaths = metricsPaths(settings);
         tls.ifPresent(ofFile -> sidecar.tls(ofFile.with(settings)));
@@ -116,7 +116,8 @@ final class ExporterHttp {
         }
         if (isTrue(settings, "explain-rules")) {
             if (restricted) {
-                // A refusal would cost the metrics. Even on loopback, the route would show what a password protects.
+                // Only warns, since an error would stop the metrics too. The route stays off even on loopback, where it
+                // would show what a password protects.
                 Agent.LOG.warn("explain-rules has no effect, because this port serves only metrics and probes without"
                         + " token-file. Set token-file, and send a token to /rules.");
             } else if (tokens || loopback) {

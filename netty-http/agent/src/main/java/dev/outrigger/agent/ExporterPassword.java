@@ -35,12 +35,12 @@ record ExporterPassword(String username, Predicate<String> isRight) {
         }
         YamlMapping basic =
                 authentication.mapping("basic").orElseThrow(() -> server.expected("authentication", "basic below it"));
-        // The exporter does not read those that its algorithm has no use for.
+        // Marks these keys as read, since jmx_exporter also accepts those that the algorithm does not use.
         List.of("password", HASH, "salt", "iterations", "keyLength").forEach(basic::has);
         String algorithm = basic.text("algorithm")
                 .filter(name -> !name.equalsIgnoreCase(PLAIN))
                 .orElse(PLAIN);
-        // The exporter starts, and takes the name of the variable for the password, which is easy to guess.
+        // If a variable is not set, jmx_exporter starts and uses its name as the password, which is easy to guess.
         for (String key : List.of("username", algorithm.equals(PLAIN) ? "password" : HASH)) {
             Optional<String> cause = variables.whyMissing(basic, key);
             if (cause.isPresent()) {
@@ -107,7 +107,7 @@ record ExporterPassword(String username, Predicate<String> isRight) {
         return required(basic, HASH, variables.text(basic, HASH)).strip().replace(":", "");
     }
 
-    /** The exporter starts with a malformed hash, so that is only a warning. */
+    /** Parses a hash. A malformed one causes only a warning, because jmx_exporter also starts with it. */
     private static Optional<byte[]> hash(YamlMapping basic, String digits) {
         if (!digits.isEmpty() && digits.length() % 2 == 0 && digits.chars().allMatch(HexFormat::isHexDigit)) {
             return Optional.of(HexFormat.of().parseHex(digits));

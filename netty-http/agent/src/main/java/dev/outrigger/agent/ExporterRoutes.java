@@ -24,7 +24,7 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
 
     static final String METRICS = "/metrics";
 
-    /** An allowlist, so that a route that the library adds stays closed. */
+    /** Keeps only the probes and the metrics. This is an allowlist, so that routes of later releases are not exposed. */
     static List<Route> probesAndMetrics(List<Route> routes) {
         return routes.stream()
                 .filter(route -> route.access() == Access.PROBE || isMetrics(route))
@@ -63,7 +63,7 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
         return RouteClashes.at(PathTemplate.of(path), route);
     }
 
-    /** It needs no password, unlike in the exporter, since it tells no more than {@code /ping}. */
+    /** Returns jmx_exporter's health route. Here it needs no password, since it reveals no more than {@code /ping}. */
     private static Route healthy() {
         Response healthy = Response.text(200, "Exporter is healthy.\n");
         return Route.get("/-/healthy")

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The mapping {@code httpServer.ssl} of jmx_exporter's file. The sidecar reads the key stores again when they change. They are also opened here,
- * so that a fault has its line, and {@code check} finds it.
+ * so that an error can name its line in the file, and the command {@code check} finds it.
  *
  * @param identity the certificate that the file names
  * @param restrictions add what the file demands of clients
@@ -163,7 +163,8 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
                 content.load(in, password.isEmpty() ? null : password.toCharArray());
                 return new Store(keys, file, password, content);
             } catch (IOException | GeneralSecurityException e) {
-                // The type counts only now: it may be that of the product's own store, and 1.0.1 ignores it.
+                // The type is checked only after a failure: it may describe the product's own store, and jmx_exporter
+                // 1.0.1 ignores it.
                 if (!Set.of("JKS", "PKCS12").contains(type.toUpperCase(Locale.ROOT))) {
                     throw keys.fault(
                             "type",

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JvmMBeanServer extends ReadOnlyMBeanServer {
 
-    /** To ask for these starts the log manager and loads the flight recorder. Neither has a number. */
+    /** Asking for these MXBeans would start the log manager and load the flight recorder. Neither has a numeric attribute. */
     private static final Set<String> LEFT_OUT =
             Set.of("java.lang.management.PlatformLoggingMXBean", "jdk.management.jfr.FlightRecorderMXBean");
 
@@ -58,7 +58,7 @@ final class JvmMBeanServer extends ReadOnlyMBeanServer {
             throw new UnsupportedOperationException("The agent selects MBeans only by their names");
         }
         if (pattern != null && !pattern.isDomainPattern() && !domains.contains(pattern.getDomain())) {
-            return Set.of(); // Each check asks every second.
+            return Set.of(); // A fast path, since each check queries once a second.
         }
         Set<ObjectName> names = new HashSet<>();
         for (ObjectName name : mbeans.keySet()) {

@@ -88,7 +88,7 @@ final class JvmSeries {
                 : snapshot;
     }
 
-    /** Spares all other JVMs the call of an operation, which a product may refuse and record. */
+    /** Adds these metrics only if the JVM tracks native memory. They invoke an MBean operation, which a product may refuse and record. */
     private static void addNativeMemoryIfTracked(PrometheusRegistry served) {
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .anyMatch(option -> option.matches("(-XX:)?NativeMemoryTracking=(summary|detail)"))) {
@@ -123,7 +123,7 @@ final class JvmSeries {
         }
     }
 
-    /** Only an MBean of the platform's server has these numbers, so they wait until the host has created it. */
+    /** Collects the metrics of native memory once the host has created the platform's MBean server. Only that server has their MBean. */
     private static final class NativeMemory implements MultiCollector {
 
         /** Guarded by this. */

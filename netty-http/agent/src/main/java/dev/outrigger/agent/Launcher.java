@@ -17,7 +17,7 @@ public final class Launcher {
 
     /**
      * Starts the sidecar, unless this process is another program than the one that the settings name. A wrong option ends the process.
-     * With jmx_exporter's argument only a bad file does, so that a program that starts with the exporter also starts with this jar.
+     * With jmx_exporter's argument, only a bad file ends it, so that a program that starts with jmx_exporter also starts with this jar.
      *
      * @param options what follows the name of the jar and {@code =}; the JVM passes null if nothing does
      */
@@ -36,7 +36,7 @@ public final class Launcher {
                         + " OUTRIGGER_MAIN_CLASS=" + (mainClass.isEmpty() ? "any" : mainClass));
             }
         } catch (SecurityException e) {
-            // This may be a tool, so the process goes on.
+            // The process continues, since it may be a command-line tool that has inherited the agent's option.
             System.err.println(PREFIX + "The agent has not started, because the security manager refuses it: "
                     + e.getMessage() + ". Grant AllPermission to the agent's jar in the policy file.");
         } catch (RuntimeException | LinkageError e) {

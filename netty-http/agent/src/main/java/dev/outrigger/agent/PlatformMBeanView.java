@@ -27,7 +27,7 @@ final class PlatformMBeanView extends ReadOnlyMBeanServer {
 
     private static final ObjectName RUNTIME = ObjectNames.exact("java.lang:type=Runtime");
 
-    /** Unlike the other MBeans of the JVM, a host cannot get this one and put it into a server of its own. */
+    /** Identifies the platform's server. Unlike the other MBeans of the JVM, a host cannot register this one in a server of its own. */
     private static final ObjectName DIAGNOSTIC_COMMAND = ObjectNames.exact("com.sun.management:type=DiagnosticCommand");
 
     private static final PlatformMBeanView VIEW = new PlatformMBeanView(PlatformMBeanView::allServers, false);
@@ -37,7 +37,7 @@ final class PlatformMBeanView extends ReadOnlyMBeanServer {
     private final boolean strict;
     private final AtomicBoolean refusalLogged = new AtomicBoolean();
 
-    /** Those that the last query or count has found. To look for them takes a global lock, so the reads of MBeans do not. */
+    /** The servers that the last query or count has found. Reads of MBeans reuse them, because finding them takes a global lock. */
     private volatile List<MBeanServer> hostServers = List.of();
 
     PlatformMBeanView(Supplier<List<MBeanServer>> allServers, boolean strict) {
@@ -92,7 +92,7 @@ final class PlatformMBeanView extends ReadOnlyMBeanServer {
         return names;
     }
 
-    /** Changes when MBeans come or go. Those of the JVM count once, so that a source that knows as many MBeans need not query them. */
+    /** Counts the MBeans, and those of the JVM only once. A source can then skip its query if it already knows that many MBeans. */
     @Override
     public Integer getMBeanCount() {
         Set<ObjectName> onlyOfJvm = JvmMBeanServer.INSTANCE.queryNames(null, null);
@@ -102,7 +102,7 @@ final class PlatformMBeanView extends ReadOnlyMBeanServer {
                 count += server.getMBeanCount();
                 onlyOfJvm.removeIf(server::isRegistered);
             } catch (SecurityException e) {
-                // The count only spares queries. If the host refuses those too, they log it.
+                // The count only serves to avoid queries. If the host refuses those too, queryNames() logs it.
             }
         }
         return count + onlyOfJvm.size();
@@ -157,7 +157,7 @@ final class PlatformMBeanView extends ReadOnlyMBeanServer {
         return serverOf(name).getClassLoaderFor(name);
     }
 
-    /** A check has the refusal in its own message. */
+    /** Logs the first refusal. The strict view logs none, because a check reports the refusal in its own message. */
     private void logRefusal(String attempt, SecurityException refusal) {
         if (!strict && !refusalLogged.getAndSet(true)) {
             Agent.LOG.warn(
@@ -168,7 +168,7 @@ final class PlatformMBeanView extends ReadOnlyMBeanServer {
         }
     }
 
-    /** Returns the server that has an MBean, or else any, which then says that it has none. */
+    /** Returns the server that has an MBean. If none has it, returns any server, which then reports the MBean as missing. */
     private MBeanServer serverOf(ObjectName name) {
         if (JvmMBeanServer.INSTANCE.isRegistered(name)) {
             return JvmMBeanServer.INSTANCE;

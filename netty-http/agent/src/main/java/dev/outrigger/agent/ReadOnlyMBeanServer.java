@@ -11,7 +11,7 @@ import javax.management.ObjectName;
 import javax.management.QueryExp;
 import javax.management.loading.ClassLoaderRepository;
 
-/** Refuses all that metrics and checks do not need, and with it all that could change the host. */
+/** Refuses all operations that metrics and checks do not need, which includes all that could change the host. */
 abstract class ReadOnlyMBeanServer implements MBeanServer {
 
     @Override

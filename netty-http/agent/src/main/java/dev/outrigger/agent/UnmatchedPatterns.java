@@ -12,7 +12,7 @@ import java.util.Set;
 
 /**
  * Logs the patterns of metrics that match no MBean at the first scrape, and later their first match. It is a source
- * without metrics, so that the line appears when somebody looks for them. Called by one thread at a time.
+ * without metrics, so that the warning appears when somebody scrapes. Called by one thread at a time.
  */
 final class UnmatchedPatterns implements MetricsSource {
 
@@ -23,7 +23,7 @@ final class UnmatchedPatterns implements MetricsSource {
         unmatched = new LinkedHashSet<>(patterns);
     }
 
-    /** Leaves out the patterns of a preset, which also covers roles and versions that a node does not have. */
+    /** Returns the operator's patterns. Leaves out those of a preset, which also covers roles and versions that a node does not have. */
     static Set<String> ownPatterns(Settings settings) {
         Set<String> patterns = new LinkedHashSet<>();
         for (String name : List.of("mbeans", "extra-mbeans")) {
@@ -64,7 +64,7 @@ final class UnmatchedPatterns implements MetricsSource {
             if (warned) {
                 Agent.LOG.info("metrics: an MBean now matches {}", pattern);
             }
-        } else if (!warned && result.action().isEmpty()) { // With an action it is a refusal, which the metrics log.
+        } else if (!warned && result.action().isEmpty()) { // An action means a refusal, which is logged elsewhere.
             Agent.LOG.warn("metrics: no MBean matches {} yet. If one should exist by now, {}", pattern, remedy());
         }
     }

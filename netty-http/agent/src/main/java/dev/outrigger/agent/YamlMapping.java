@@ -28,7 +28,7 @@ final class YamlMapping {
     private final Map<String, Entry> entries;
     private final Set<String> knownKeys = new TreeSet<>();
 
-    /** The path is empty, or the keys that lead here, each followed by a dot. */
+    /** @param path the keys that lead to this mapping, each followed by a dot; empty for the root */
     YamlMapping(YamlDocument document, String path, int line, Map<String, Entry> entries) {
         this.document = document;
         this.path = path;
@@ -134,7 +134,7 @@ final class YamlMapping {
         return document.origin(line);
     }
 
-    /** Returns what a step returns, and adds file and line of a key, and the remedy, to its {@link IllegalArgumentException}. */
+    /** Runs a step. If it throws an {@link IllegalArgumentException}, adds the file, the line of the key and a remedy to the message. */
     <T> T at(String key, Supplier<T> step) {
         return at(lineOf(key), step);
     }
@@ -175,7 +175,7 @@ final class YamlMapping {
         document.warn(line, text);
     }
 
-    /** Returns what a reader returns. If it refuses the value, that is only a warning. For keys whose value the exporter does not check. */
+    /** Reads a value, and turns an error of the reader into a warning. Used for keys whose value jmx_exporter does not check. */
     <T> Optional<T> orWarn(String key, Function<String, Optional<T>> reader, String expected) {
         try {
             return reader.apply(key);

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** The calls for MBeans: one finds those that match, then there is one for each. */
+/** The calls that collect metrics from MBeans. The first call finds the matching MBeans, and then one call reads each of them. */
 public final class JmxCalls extends SourceCalls<Numbers> {
 
     private final Supplier<MBeanServer> mbeanServer;
@@ -28,7 +28,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
 
     private List<BeanCall> beans = List.of();
 
-    /** One for each MBean that is not read, since it would repeat the series of another. */
+    /** A failure for each MBean that is not read because it would repeat the series of another. */
     private List<Numbers> duplicates = List.of();
 
     public JmxCalls(Supplier<MBeanServer> mbeanServer, JmxSelection selection) {
@@ -52,7 +52,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
         return families.toList();
     }
 
-    /** The MBeans that match now, each with what is remembered of it; those that are gone are forgotten. */
+    /** Returns a call for each MBean that matches now. Keeps the readers of known MBeans, and drops those of MBeans that are gone. */
     private List<BeanCall> presentBeans(MBeanServer server) {
         query.changed(server, known.keySet()).ifPresent(names -> {
             Map<ObjectName, JmxBeanReader> present = new TreeMap<>();

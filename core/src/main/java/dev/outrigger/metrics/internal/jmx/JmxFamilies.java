@@ -22,12 +22,11 @@ public final class JmxFamilies {
     private final Map<String, Gathered> families = new HashMap<>();
     private final Map<String, FailedFamily> losses = new LinkedHashMap<>();
 
-    /** One number. */
     record Sample(JmxNames.Family family, JmxNames.Series series, double value) {}
 
     private record Gathered(String help, RecordedSamples samples, Set<JmxNames.Series> series) {}
 
-    /** Adds the result of one MBean. Of two numbers with one name and the same labels, the first is served; so is its help. */
+    /** Adds the result of one MBean. If two samples have the same name and labels, only the first is served, with its help text. */
     public void add(JmxBeanReader.Numbers numbers) {
         for (FailedFamily loss : numbers.losses) {
             losses.putIfAbsent(loss.name(), loss);

@@ -59,7 +59,7 @@ public final class JmxSelection {
     }
 
     boolean reads(ObjectName bean) {
-        // Even the wildcard would leave a map of the keys in each name.
+        // Avoids apply() for the wildcard, because that call caches a map of the keys in each ObjectName.
         return included.stream().anyMatch(pattern -> pattern.equals(ObjectName.WILDCARD) || pattern.apply(bean))
                 && excluded.stream().noneMatch(pattern -> pattern.apply(bean));
     }

@@ -20,7 +20,7 @@ import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.TabularData;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the numbers in the values of one read of an MBean. A value that throws costs only itself. For one thread. */
+/** Finds the numbers in the values of one read of an MBean. If a value throws, only that value is left out. Not thread-safe. */
 final class JmxValues {
 
     static final int MAX_DEPTH = 32;
@@ -51,7 +51,7 @@ final class JmxValues {
 
     private int partsLeft;
 
-    /** Why the first value of the current attribute was left out. */
+    /** The first error that caused a value of the current attribute to be left out. */
     private @Nullable Throwable loss;
 
     JmxValues(ObjectName bean, JmxNames names) {
@@ -59,7 +59,7 @@ final class JmxValues {
         this.names = names;
     }
 
-    /** Tells whether values of a declared type may have numbers. Others are not read at all: they may be large, and cost the host. */
+    /** Tells whether values of a declared type may contain numbers. Other attributes are never read, since they may be large and costly. */
     static boolean mayHoldNumbers(@Nullable String type, @Nullable ClassLoader loader) {
         if (type == null || type.indexOf('.') < 0) {
             return !"char".equals(type) && !"[C".equals(type) && !"[B".equals(type);
@@ -111,7 +111,7 @@ final class JmxValues {
     }
 
     private void addNumber(String path, Row row, double value) {
-        JmxNames.Family family = names.family(path); // Also without a number, so that no other attribute gets the name.
+        JmxNames.Family family = names.family(path); // Reserves the name for this attribute, even for NaN.
         if (!Double.isNaN(value)) {
             samples.add(new Sample(family, row.series(), value));
         }
@@ -137,7 +137,7 @@ final class JmxValues {
             List<String> index = List.copyOf(table.getTabularType().getIndexNames());
             forEach(table.values(), (each, i) -> addRow(path, row, (CompositeData) each, index));
         } else if (value instanceof Map<?, ?> map) {
-            String values = JmxNames.below(path, "value"); // As an MXBean calls the columns of a map.
+            String values = JmxNames.below(path, "value"); // An MXBean uses the same name for this column of a map.
             forEach(
                     map.entrySet(),
                     (each, i) -> add(values, names.row(row, KEY, List.of(text(each.getKey()))), each.getValue()));
@@ -161,7 +161,7 @@ final class JmxValues {
     }
 
     private void addRow(String path, Row parent, CompositeData columns, List<String> index) {
-        // Some hosts declare all columns as the index. The numbers among them are what the table has to say.
+        // Some hosts declare all columns as the index. Then the numeric columns are the samples, and not labels.
         List<String> labels = index.size() < columns.getCompositeType().keySet().size()
                 ? index
                 : index.stream()
@@ -179,7 +179,7 @@ final class JmxValues {
     }
 
     static String text(@Nullable Object key) {
-        if (key != null && key.getClass().isArray()) { // Its own text is an address, which differs at each scrape.
+        if (key != null && key.getClass().isArray()) { // An array's toString() differs at each scrape.
             String nested = Arrays.deepToString(new Object[] {key});
             return nested.substring(1, nested.length() - 1);
         }
@@ -192,7 +192,7 @@ final class JmxValues {
             T part = iterator.next();
             try {
                 action.accept(part, i);
-            } catch (Throwable e) { // A key without a text, or a row that is none.
+            } catch (Throwable e) { // The toString() of a key has thrown, or a row is not CompositeData.
                 leaveOut(e);
             }
         }

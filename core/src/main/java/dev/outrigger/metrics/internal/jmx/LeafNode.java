@@ -12,8 +12,8 @@ import javax.management.openmbean.CompositeType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attribute, item or column, with its plan or with the nodes inside it. A node holds only what its latest value had,
- * so the plans of a row go with the row. For one thread at a time.
+ * An attribute, item or column, with its {@link RuleCache} or its child nodes. A node keeps only the children that its latest value had,
+ * so the caches of a row are dropped when the row disappears. For one thread at a time.
  */
 final class LeafNode {
 
@@ -95,7 +95,7 @@ final class LeafNode {
         }
     }
 
-    /** The column {@code value} keeps the name of its table, so that the map of an MXBean has no such word in its names. */
+    /** Creates the node of an item. A column named {@code value} takes its table's name, so that metrics of an MXBean's map omit that word. */
     private Item item(String name, boolean column, List<String> path, String description) {
         Leaf inner = column && name.equalsIgnoreCase("value")
                 ? new Leaf(leaf.domain(), leaf.keys(), leaf.path(), leaf.attribute(), description)

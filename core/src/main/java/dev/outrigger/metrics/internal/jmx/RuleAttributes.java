@@ -45,7 +45,7 @@ final class RuleAttributes {
     /** Whether and why an attribute is read. */
     enum Use {
         READ,
-        /** Its latest value was of no use, but another class might be. Kafka declares even texts as {@code double}. */
+        /** The latest value was of no use, but a later one may have another class. Kafka declares even strings as {@code double}. */
         PAUSED,
         NEVER
     }
@@ -55,7 +55,7 @@ final class RuleAttributes {
 
         final LeafNode node;
 
-        /** The type, if the MBean is a Java interface, so that it cannot be wrong. */
+        /** The declared type if it is reliable, because a Java interface defines the MBean; otherwise null. */
         final @Nullable String certainType;
 
         private Use use = Use.READ;
@@ -81,7 +81,7 @@ final class RuleAttributes {
         this.keys = keysOf(bean);
         this.listed = listed;
         this.uselessByType = uselessByType;
-        // Each call looks its kind up. With texts of its own for each MBean, that takes a tenth of a scrape.
+        // Each call looks up its kind. Without interned strings, these lookups take a tenth of the time of a scrape.
         String type = keys.stream()
                 .filter(key -> key.name().equals("type"))
                 .map(Leaf.Key::value)
@@ -129,7 +129,7 @@ final class RuleAttributes {
             slots.values().stream().filter(slot -> slot.use == Use.PAUSED).forEach(this::resume);
         }
         List<Value> values = ask(server);
-        if (asked.length - values.size() > missing && !refreshed) { // It may have other attributes by now.
+        if (asked.length - values.size() > missing && !refreshed) { // The MBean's attributes may have changed.
             refresh(server);
             values = stale ? ask(server) : values;
         }
@@ -137,7 +137,7 @@ final class RuleAttributes {
         return values;
     }
 
-    /** Reports each readable attribute that has none of these values. */
+    /** Tells the observer of each readable attribute that is missing from these values. */
     void reportUnread(List<Value> values, RuleBeanReader.Observer observer) {
         Set<Slot> read = values.stream().map(Value::slot).collect(Collectors.toSet());
         slots.values().stream()
@@ -181,7 +181,7 @@ final class RuleAttributes {
         return slot;
     }
 
-    /** To read the flight recorder starts it. */
+    /** Tells whether jmx_exporter skips an attribute. Reading the MBean of the flight recorder would start the recorder. */
     private boolean isSkippedByExporter(String attribute) {
         String name = bean.getCanonicalName();
         return name.equals("jdk.management.jfr:type=FlightRecorder")
@@ -229,7 +229,7 @@ final class RuleAttributes {
         for (Slot slot : asked) {
             try {
                 values.add(new Value(slot, server.getAttribute(bean, slot.name())));
-            } catch (SecurityException e) { // Not of a getter, whose exceptions the server wraps.
+            } catch (SecurityException e) { // The server has refused. It would have wrapped a getter's exception.
                 refusal = e;
             } catch (JMException | RuntimeException e) {
                 // No error, as in jmx_exporter: many products have getters that always throw.
@@ -242,8 +242,8 @@ final class RuleAttributes {
     }
 
     /**
-     * Returns the keys in the order of registration, which only the text of a name has. Their texts are shared, and
-     * {@code getKeyProperty} is avoided: it leaves a map in the name that is nearly as large as the plans.
+     * Parses the keys from the text of the name, since only the text has them in the order of registration. The strings are interned.
+     * {@code getKeyProperty} is avoided, because it stores a map in the name that is nearly as large as the MBean's rule caches.
      */
     private static List<Leaf.Key> keysOf(ObjectName bean) {
         List<Leaf.Key> keys = new ArrayList<>();

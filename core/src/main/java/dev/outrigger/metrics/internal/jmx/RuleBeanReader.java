@@ -29,13 +29,13 @@ import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one MBean and applies the rules to its leaves. It holds their plans, so they are forgotten with it.
+ * Reads one MBean and applies the rules to its leaves. It holds the {@link RuleCache} of each leaf, so the caches are dropped with the reader.
  *
  * <p>Only {@link #read} runs code of the host. One call of it must happen before the next; the other methods are for any thread.
  */
 final class RuleBeanReader {
 
-    /** The types whose text is known, so that a plan can tell that no rule matches any value. */
+    /** The number types whose text format is known, so that a {@link RuleCache} can tell that no rule matches any of their values. */
     private static final Set<String> PLAIN_NUMBERS = Stream.of(
                     byte.class,
                     short.class,
@@ -67,13 +67,13 @@ final class RuleBeanReader {
     /** Null until the first read has ended. */
     private volatile @Nullable Layout layout;
 
-    /** Whether the read that runs is the first, and is busy with the rules and not with code of the host. */
+    /** Whether the first read is in progress and is currently matching rules, as opposed to running code of the host. */
     private volatile boolean planning;
 
     /** Whether the next read may well have series with other names. */
     private volatile boolean unsettled;
 
-    /** The series of an MBean in the order of its leaves. An MBean keeps its instance while they do not change. */
+    /** The series of an MBean in the order of its leaves. The reader reuses the same instance until the series change. */
     static final class Layout {
 
         final ObjectName bean;
@@ -85,12 +85,12 @@ final class RuleBeanReader {
         }
     }
 
-    /** What came of one read. It is not changed afterwards. */
+    /** The result of one read. It is not changed afterwards. */
     static final class Reading {
 
         final Layout layout;
 
-        /** By the position in the layout. */
+        /** The value of each series, in the order of the layout. */
         final double[] numbers;
 
         final List<Loss> losses;
@@ -107,7 +107,7 @@ final class RuleBeanReader {
     /** A sample that a rule has lost. */
     record Loss(RuleOutcome.Lost lost, Leaf leaf) {}
 
-    /** Is told of each leaf. An MBean that has one also reads the numbers that no rule matches. */
+    /** Receives each leaf. A reader with an observer also reads the numbers that no rule matches. */
     interface Observer {
 
         void value(Leaf leaf, Object value, RuleOutcome outcome);
@@ -119,7 +119,7 @@ final class RuleBeanReader {
 
     private record Extra(LeafNode node, Object value) {}
 
-    /** @param matches is told of the rule of each leaf, at each read */
+    /** @param matches receives the matching rule of each leaf, at each read */
     RuleBeanReader(
             ObjectName name,
             RuleSet rules,
@@ -163,7 +163,7 @@ final class RuleBeanReader {
         return planning;
     }
 
-    /** Tells whether a scrape of some names must read the MBean. One that skips it counts towards the next look at its attributes. */
+    /** Tells whether a scrape for these metric names must read the MBean. A scrape that skips it counts towards the next attribute refresh. */
     boolean mayGive(Set<String> names) {
         Layout known = layout;
         return known == null
@@ -178,7 +178,7 @@ final class RuleBeanReader {
                         metric.endsWith("_total") ? metric.substring(0, metric.lastIndexOf('_')) : metric + "_total");
     }
 
-    /** Takes as long as the MBean does, and does not throw. */
+    /** Reads the MBean. Blocks for as long as the MBean does, and never throws. */
     Reading read(MBeanServer server) {
         planning = false;
         Recorder recorder = new Recorder();
@@ -207,7 +207,7 @@ final class RuleBeanReader {
             }
         } catch (InstanceNotFoundException e) {
             recorder.varies = true; // It was unregistered a moment ago.
-        } catch (Throwable e) { // An MBean is anybody's code, and any error of it is to cost its own series only.
+        } catch (Throwable e) { // An MBean can run any code. Even an Error must only affect its own series.
             recorder.fail(name.toString(), e);
         }
         return recorder.end();
@@ -247,7 +247,7 @@ final class RuleBeanReader {
         private double[] numbers = new double[expected.size()];
         private int size;
 
-        /** All series so far, once one was not the expected one. */
+        /** All series of this read so far; null as long as they are the expected ones. */
         private @Nullable List<Series> changed;
 
         private List<Loss> losses = List.of();
@@ -316,7 +316,7 @@ final class RuleBeanReader {
             }
         }
 
-        /** Pauses the attribute, if the leaf is all of it. */
+        /** Pauses the reading of the current attribute, if the leaf is the attribute itself and not a part of its value. */
         @SuppressWarnings("ReferenceEquality")
         private void pause(Leaf leaf) {
             if (attribute != null && attribute.node.leaf == leaf && !labelAttributes.contains(leaf.attribute())) {
@@ -324,7 +324,7 @@ final class RuleBeanReader {
             }
         }
 
-        @SuppressWarnings("ReferenceEquality") // A plan keeps the instance, and equals() would compare all its texts.
+        @SuppressWarnings("ReferenceEquality") // RuleCache reuses the instance, and equals() would compare all strings.
         private void add(Series series, double number) {
             if (changed == null && (size == expected.size() || expected.get(size) != series)) {
                 changed = new ArrayList<>(expected.subList(0, size));

@@ -14,7 +14,7 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
-/** The calls for MBeans whose series are named by rules: one gets the rules and finds the MBeans, then there is one for each. */
+/** The calls that collect metrics from MBeans with rules. The first call gets the rules and finds the MBeans, and then one call reads each. */
 public final class RuleCalls extends SourceCalls<Part> {
 
     private final Supplier<MBeanServer> server;
@@ -25,7 +25,7 @@ public final class RuleCalls extends SourceCalls<Part> {
     /** Written by the first call, of which only one runs at a time. */
     private volatile @Nullable RuleScrapeCache current;
 
-    /** For a scrape whose first call has no value. */
+    /** When the latest scrape started. Used for the duration of a scrape whose first call has returned no result. */
     private volatile long latestStartNanos;
 
     public RuleCalls(Supplier<MBeanServer> server, JmxSelection selection, Supplier<RuleSet> rules) {
@@ -35,7 +35,7 @@ public final class RuleCalls extends SourceCalls<Part> {
         this.explanations = new RuleExplanations(server, selection, rules, this::scrapesWith);
     }
 
-    /** Returns this object, as a type that a source without rules loads anyway. */
+    /** Returns this object as its supertype, so that the JVM need not load this class for a source without rules. */
     public SourceCalls<?> asSourceCalls() {
         return this;
     }

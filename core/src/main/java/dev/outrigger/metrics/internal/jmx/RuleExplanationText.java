@@ -28,10 +28,10 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
-/** The text that shows what the rules make of some MBeans. Any thread can read an MBean for it; one then asks for the text. */
+/** Builds the text that shows how the rules treat some MBeans. Any thread may call {@link #read}; afterwards one thread calls {@link #text}. */
 final class RuleExplanationText {
 
-    /** For the MBeans, and again for the rest. */
+    /** Limits the part of the text about MBeans, and separately the summary after it. */
     private static final int MAX_CHARACTERS = 1_000_000;
 
     private static final int MAX_LINE = 1_000;
@@ -41,18 +41,18 @@ final class RuleExplanationText {
     private final RuleSet rules;
     private final JmxSelection selection;
 
-    /** One rule for each form of the text, which {@code attrNameSnakeCase} and {@code cache} change. */
+    /** One example rule for each form of the input text. The options {@code attrNameSnakeCase} and {@code cache} decide the form. */
     private final List<Rule> viewpoints;
 
     private final Set<Rule> matched = ConcurrentHashMap.newKeySet();
 
-    /** When there are none, MBeans are still read to find the rules that match, but nothing else of them is kept. */
+    /** The room left for entries. When it is used up, MBeans are still read to find the matching rules, but their entries are discarded. */
     private final AtomicLong charactersLeft = new AtomicLong(MAX_CHARACTERS);
 
     private final StringBuilder out = new StringBuilder();
     private int limit = MAX_CHARACTERS;
 
-    /** @param position that in the layout, if the result is a series; otherwise -1 */
+    /** @param position the index in the layout if the result is a series; otherwise -1 */
     private record Entry(String text, String result, int position) {}
 
     private record Place(Layout layout, int position) {}
@@ -86,7 +86,7 @@ final class RuleExplanationText {
         return section;
     }
 
-    /** @param scrapes know the series of other MBeans, which can change the type and the labels of a family */
+    /** @param scrapes provides the series of other MBeans, which can change the type and the labels of a family */
     String text(List<Section> sections, List<FailedFamily> failures, Optional<RuleScrapeCache> scrapes) {
         line("MBeans that match " + pattern + ": " + found);
         Map<Place, String> series =
@@ -153,7 +153,7 @@ final class RuleExplanationText {
         line(text);
     }
 
-    /** A value must not begin a line of its own, nor control a terminal. */
+    /** Appends a line. Escapes control characters, so that a value cannot start a new line or control a terminal. */
     private void line(String text) {
         if (out.length() < limit) {
             for (char c : shortened(text).toCharArray()) {

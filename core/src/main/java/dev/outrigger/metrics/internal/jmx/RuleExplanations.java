@@ -21,7 +21,7 @@ import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the MBeans for an {@link RuleExplanationText}, in calls and with plans that no scrape shares. It remembers only the calls
+ * Reads the MBeans for a {@link RuleExplanationText}. It shares no calls and no rule caches with scrapes. It remembers only the calls
  * that hang, so that repeated requests do not add threads. Safe for any thread; one request runs at a time.
  */
 final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
@@ -32,7 +32,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
     private final Function<RuleSet, Optional<RuleScrapeCache>> scrapes;
     private final Lock turn = new ReentrantLock();
 
-    /** The pattern and the values of the current request. Guarded by {@link #turn}: a collection asks on its caller's thread. */
+    /** The pattern and the results of the current request. Guarded by {@link #turn}, since a collection uses them on its caller's thread. */
     private ObjectName pattern = ObjectName.WILDCARD;
 
     private final List<Part> parts = new ArrayList<>();

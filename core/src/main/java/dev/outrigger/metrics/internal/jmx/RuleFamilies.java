@@ -32,10 +32,10 @@ final class RuleFamilies {
 
     private final boolean namesOf020;
 
-    /** Replaced as a whole, so that a lack of memory cannot leave families that fit no layouts. */
+    /** Replaced as a whole, so that the families and the layouts stay consistent after an {@link OutOfMemoryError}. */
     private Grouping grouping = new Grouping(new Layout[0], new TreeMap<>());
 
-    /** The families of some layouts, and where their numbers are if those of all layouts are put in one array. */
+    /** The families of some layouts, with indexes into one array that holds the sample values of all these layouts. */
     private static final class Grouping {
 
         final Layout[] layouts;
@@ -68,7 +68,7 @@ final class RuleFamilies {
         this.namesOf020 = namesOf020;
     }
 
-    /** Returns the families of some MBeans, sorted by name. Where it matters which series is the first, their order decides. */
+    /** Returns the families of some MBeans, sorted by name. The order of the layouts decides which series is the first of a family. */
     Collection<RuleFamily> group(List<Layout> layouts) {
         Layout[] now = layouts.toArray(new Layout[0]);
         if (!Arrays.equals(now, grouping.layouts)) {
@@ -137,7 +137,7 @@ final class RuleFamilies {
         return changes;
     }
 
-    /** The cause tells the losses of one rule apart, so that each is logged. */
+    /** Combines losses with the same rule and cause into one failure. It carries the cause, so that each cause of a rule is logged. */
     private static FailedFamily failure(List<Loss> losses) {
         Lost lost = losses.get(0).lost();
         String leaf = losses.get(0).leaf().text(false);

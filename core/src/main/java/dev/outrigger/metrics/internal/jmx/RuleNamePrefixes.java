@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * Tells from the literal starts of the rules' names whether they could give a name that a scraper has requested. It
- * compares only letters and digits, so it can err only towards yes. Immutable.
+ * Tells from the literal prefixes of the rules' name templates whether a rule could produce a metric that a scraper has requested. It
+ * compares only letters and digits, so there can be false positives, but no false negatives. Immutable.
  */
 final class RuleNamePrefixes {
 
@@ -32,7 +32,7 @@ final class RuleNamePrefixes {
                 rules.rules().stream().anyMatch(rule -> rule.fields().name() == null);
     }
 
-    @SuppressWarnings("ReferenceEquality") // It is asked for each MBean of a scrape.
+    @SuppressWarnings("ReferenceEquality") // Must be cheap, since it is called for each MBean of a scrape.
     boolean isFor(NameFilter other) {
         return filter == other;
     }
@@ -42,7 +42,7 @@ final class RuleNamePrefixes {
         return byNamedRule || (hasDefaultNames && fits(domain));
     }
 
-    /** A name can be shorter than its start, since endings such as {@code _info} are removed. */
+    /** Tells whether a prefix fits a requested name. The name can be the shorter one, since suffixes such as {@code _info} are removed. */
     private boolean fits(String start) {
         String letters = letters(start);
         return requested.stream().anyMatch(name -> name.startsWith(letters) || letters.startsWith(name));

@@ -26,10 +26,10 @@ import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the scrapes with one set of rules remember: the MBeans with their plans, and the families.
+ * The state that all scrapes with one set of rules share: the MBeans with their rule caches, and the families.
  *
  * <p>One series can change the type and the labels of its whole family. So MBeans that were found together are served
- * only when all of them are planned. Those that were served before do not wait, and none waits for one that hangs.
+ * only after the first read of all of them. MBeans that were served before do not wait, and no MBean waits for one that hangs.
  */
 final class RuleScrapeCache {
 
@@ -38,10 +38,10 @@ final class RuleScrapeCache {
     private static final String UNREAD =
             "The scrape ended before all MBeans were read. Serve fewer metrics, or raise scrape_timeout.";
 
-    /** An MBean whose planning takes longer counts as one that hangs, such as one with many texts that backtrack. */
+    /** An MBean counts as hung if its first read is still matching rules after this time, for example because patterns backtrack. */
     private static final Duration MAX_PLANNING = Duration.ofSeconds(30);
 
-    /** Some MBean is always being read when the time ends, and is not to blame for that. */
+    /** A shorter read does not count as hung, since some MBean is always being read when a scrape runs out of time. */
     private static final Duration MIN_HANG = Duration.ofMillis(50);
 
     private final RuleSet rules;
@@ -85,7 +85,7 @@ final class RuleScrapeCache {
         return rules == other;
     }
 
-    /** Ends the planning that goes on after a scrape, and lets go of the plans, which a call that hangs would keep. */
+    /** Retires this cache. Stops the first reads that continue after a scrape, and drops the rule caches, which a hung call would retain. */
     void replace() {
         replaced = true;
         known = Map.of();
@@ -119,7 +119,7 @@ final class RuleScrapeCache {
                 present.put(name, tracked);
                 calls.add(new BeanCall(tracked, calls.size(), server));
             }
-            // To plan new MBeans must not take the time of the others.
+            // Known MBeans come first, so that the slow first reads of new ones do not use up their time.
             calls.sort(Comparator.comparingLong(call -> call.tracked.arrival));
             oldestFirst = calls;
             known = present;
@@ -167,7 +167,7 @@ final class RuleScrapeCache {
     }
 
     /**
-     * Returns the MBeans in the order of a hash set that has had all included ones. jmx_exporter mostly serves them in that
+     * Returns the MBeans in the order of a hash set that was filled with all included ones. jmx_exporter mostly serves them in that
      * order, which decides the help of a family, and the duplicate that version 0.20 keeps.
      */
     private Set<ObjectName> names(MBeanServer server) {
@@ -205,7 +205,7 @@ final class RuleScrapeCache {
         }
     }
 
-    /** An MBean for as long as it is registered. */
+    /** The state of one MBean, kept for as long as the MBean is registered. */
     static final class Tracked {
 
         private final RuleBeanReader bean;
@@ -220,7 +220,7 @@ final class RuleScrapeCache {
             this.arrival = arrival;
         }
 
-        /** Returns whether its series are served. They are from the first scrape on that has no unplanned MBean as old. */
+        /** Returns whether the MBean is served. That begins with the first scrape in which no MBean as old or older awaits its first read. */
         private boolean admit(long firstUnplanned) {
             if (!served && arrival < firstUnplanned) {
                 served = true;
@@ -229,13 +229,13 @@ final class RuleScrapeCache {
         }
     }
 
-    /** The call for one MBean, in all scrapes that have the same MBeans. */
+    /** The call that reads one MBean. Scrapes reuse it until the set of MBeans changes. */
     private final class BeanCall implements HostCall<Part> {
 
         private final Tracked tracked;
         private final RuleBeanReader bean;
 
-        /** That among the MBeans of the scrape. */
+        /** The index of this MBean among those of the scrape. */
         private final int position;
 
         private final MBeanServer server;
@@ -264,7 +264,7 @@ final class RuleScrapeCache {
 
         @Override
         public boolean isSelectedBy(NameFilter filter) {
-            // A new MBean is planned in any scrape, so that those that were found with it can be served.
+            // A new MBean is read whatever the filter is, because the MBeans that were found with it wait for that.
             return filter.names().isEmpty()
                     || bean.layout() == null
                     || (possibleNames(filter).includeRequested(bean.name().getDomain())

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A metric family, whatever its source. Repairs turn one family into others, and writers read them. Immutable.
  *
- * @param fromRegistry whether a metrics library has collected it, which allows more than the formats do
+ * @param fromRegistry whether it comes from a metrics library, which may allow more than the exposition formats do
  */
 public record Family(Metadata metadata, Samples content, boolean fromRegistry) implements CollectionResult {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import javax.management.ObjectName;
 
-/** Labels and constant values for the MBeans of a domain that have some keys. */
+/** Extra labels and constant metrics for the MBeans that have a given domain and given key properties. */
 public record BeanCustomizer(
         String domain, Map<String, String> properties, List<String> attributesAsLabels, List<Extra> extraMetrics) {
 

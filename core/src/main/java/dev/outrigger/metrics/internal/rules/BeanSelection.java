@@ -10,7 +10,7 @@ import javax.management.ObjectName;
 /**
  * The MBeans and attributes that rules are applied to. Immutable.
  *
- * @param included patterns; none stands for all MBeans
+ * @param included patterns of object names; an empty list includes all MBeans
  * @param autoExclude whether an attribute is no longer read once its value has had an unsupported class
  */
 public record BeanSelection(

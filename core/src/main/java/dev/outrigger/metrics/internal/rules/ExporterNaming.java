@@ -26,7 +26,7 @@ public record ExporterNaming(
         return snake.toString();
     }
 
-    /** Returns the name of a metric with its endings. */
+    /** Converts text to a valid metric name. Keeps reserved suffixes such as {@code _total}. */
     String metric(String text) {
         return lowercaseNames ? safe(text).toLowerCase(Locale.ROOT) : safe(text);
     }
@@ -39,7 +39,7 @@ public record ExporterNaming(
         return inferCounters && metric.endsWith("_total") ? MetricType.COUNTER : ofRule;
     }
 
-    /** Returns the name by which samples are grouped. A name that is only an ending loses its underscore instead. */
+    /** Returns the family name: the metric name without reserved suffixes, except for 0.20. A name that is only a suffix loses its underscore. */
     String family(String metric) {
         int end = metric.length();
         int start = namesOf020 ? -1 : startOfEnding(metric, end);

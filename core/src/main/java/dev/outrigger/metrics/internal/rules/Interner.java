@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.rules;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Lets plans share equal names and labels. A newer value displaces an older one, so the pool does not grow while
+ * Lets rule caches share equal names and labels. A newer value displaces an older one, so the table does not grow while
  * MBeans come and go. Thread-safe.
  */
 final class Interner {
@@ -12,7 +12,7 @@ final class Interner {
 
     private final AtomicReferenceArray<Object> slots = new AtomicReferenceArray<>(SLOTS);
 
-    /** Returns an immutable value, or an equal one that was here first. */
+    /** Returns a stored value that equals the given one, or else stores and returns the given one. The value must be immutable. */
     @SuppressWarnings("unchecked") // Equal values have the same type.
     <T> T share(T value) {
         int hash = value.hashCode();

@@ -27,7 +27,7 @@ final class LabelList {
     /** Adds a label whose name is still to be converted. */
     void add(String text, String value) {
         String name = naming.label(text);
-        // The name stays out of the cause, because it may be made of a value, which may be a secret.
+        // The message omits the name, because it may be built from an attribute's value, which may be a secret.
         if (!Names.isLabel(name)) {
             fault = "The name of a label is empty, has a colon or begins with two underscores, which Prometheus"
                     + " does not allow. Give the label another name in the rule.";

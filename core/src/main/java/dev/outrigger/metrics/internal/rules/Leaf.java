@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys the keys of the MBean in the order of registration, with their quotes, and then the indexes of rows
  * @param path the attribute and the items that enclose the value, which rules see in the second brackets
  * @param attribute the name of the attribute, or of the innermost item
- * @param description that of the attribute, or of the composite type
+ * @param description the description of the attribute, or of the composite type
  */
 public record Leaf(
         String domain,

@@ -73,7 +73,7 @@ final class Match {
         return template.expand(groups, texts.whole(rule));
     }
 
-    /** Returns the sample. A value that would give none anyway is not lost, whatever is wrong with the rule. */
+    /** Returns the sample. A value that would give no sample anyway counts as dropped and not as lost, even if the rule is faulty. */
     Result result(Object value, RuleSet rules) {
         double number;
         if (rule.value != null && rule.value.fault != null) {
@@ -91,7 +91,7 @@ final class Match {
         } else {
             return new Result(new RuleOutcome.Dropped(rule, "the value is text, and the rule sets no value"));
         }
-        // A string can be long, and the pool would keep its parts after the MBean is gone.
+        // A string can be long, and the interner would keep its parts after the MBean is gone.
         return new Result(series(rules.naming(), value instanceof String ? null : rules.pool), number);
     }
 

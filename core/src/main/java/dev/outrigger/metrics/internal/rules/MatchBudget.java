@@ -9,7 +9,7 @@ final class MatchBudget {
     /** All rules of a real file for Kafka together read about 13,000 characters for a usual text. */
     private static final long BASE = 2_000_000;
 
-    /** Honest rules such as {@code (.+)=(.+)>} read a long text once for each separator in it. */
+    /** Legitimate patterns such as {@code (.+)=(.+)>} read a long text once for each separator in it. */
     private static final long PER_CHARACTER = 10_000;
 
     /** Beyond this, only work that is linear in the length of the text is allowed. */
@@ -33,7 +33,7 @@ final class MatchBudget {
         this.left = Math.min(BASE + PER_CHARACTER * text.length(), MAX + PER_CHARACTER_BEYOND_MAX * text.length());
     }
 
-    /** Returns a text that can be read only within its own budget. */
+    /** Wraps a text so that reading it throws {@link ExceededException} when its budget is used up. */
     static CharSequence limit(String text) {
         return new LimitedText(text, new MatchBudget(text));
     }

@@ -18,7 +18,7 @@ final class MatchInputs {
         this.value = value;
     }
 
-    /** Returns all that stands before the value. */
+    /** Returns the part of the text before the value. */
     String head(Rule rule) {
         int variant = rule.fields.snakeCase() ? 1 : 0;
         String head = heads[variant];

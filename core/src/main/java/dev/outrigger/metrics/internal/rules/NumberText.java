@@ -2,7 +2,7 @@ package dev.outrigger.metrics.internal.rules;
 
 import java.util.regex.Pattern;
 
-/** The texts that Java writes for numbers. A {@link NumberDecision} holds for all of them. */
+/** The format in which Java prints numbers. A number in this format is called plain. A {@link NumberDecision} holds for all plain numbers. */
 final class NumberText {
 
     /** Every character that such a text can have. */
@@ -12,7 +12,7 @@ final class NumberText {
 
     private NumberText() {}
 
-    /** Returns whether a number has such a text. A class of the host can write anything. */
+    /** Returns whether a number prints in this format. A {@code Number} class of the host can print anything. */
     static boolean isPlain(Number number) {
         return isBoxed(number)
                 || PLAIN.matcher(String.valueOf(number.toString())).matches();
@@ -27,7 +27,7 @@ final class NumberText {
         return isExact(number) ? number.doubleValue() : Double.parseDouble(number.toString());
     }
 
-    /** Returns where the characters at the end of a text begin that could all be part of a number. */
+    /** Returns the start of the longest suffix of a text that has only characters of numbers. */
     static int startOfEnding(String text) {
         int start = text.length();
         while (start > 0 && CHARACTERS.indexOf(text.charAt(start - 1)) >= 0) {

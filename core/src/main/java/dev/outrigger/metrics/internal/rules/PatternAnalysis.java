@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
  * A simplified form of a rule's pattern, which tells without backtracking whether the number at the end of a text can
  * matter to the match. Immutable.
  *
- * <p>Trying a few numbers would prove nothing, since a pattern can ask for {@code : 42}. Instead, the outline finds
- * all positions at which the pattern could end. Java's matcher takes the first way through a pattern that succeeds,
- * and the order of the ways does not depend on the text. So if no way can end in the number, and none looks at it,
+ * <p>Trying a few numbers is not enough, since a pattern can ask for {@code : 42}. Instead, the analysis finds
+ * all positions at which the pattern could end. Java's matcher takes the first path through a pattern that succeeds,
+ * and the order of the paths does not depend on the text. So if no path can end in the number, and none looks at it,
  * every number gives the same groups. That stays true if the pattern ends in a greedy class like {@code (.+)}, which
  * takes every number as a whole.
  *
- * <p>The outline errs only towards {@link Verdict#DEPENDS}, which costs time and never a wrong series. Java's matcher
+ * <p>In doubt, the analysis answers {@link Verdict#DEPENDS}, which costs time but never gives a wrong series. Java's matcher
  * alone decides that a pattern matches.
  */
 final class PatternAnalysis {
 
-    /** What a pattern makes of a text that any number follows. */
+    /** How a pattern behaves on a text that is followed by an unknown number. */
     enum Verdict {
-        /** It matches with no number, and not without one either. */
+        /** It never matches, whichever number follows, and also if none follows. */
         NEVER,
         /** It matches with all numbers or with none. Each group is constant, or ends with the whole number. */
         SAME,
@@ -39,7 +39,7 @@ final class PatternAnalysis {
 
     /**
      * @param matchesAtEnd whether the pattern matches the empty text at the end of every other text
-     * @param keepsStaleGroups whether a group can keep what it has captured on a way that then failed
+     * @param keepsStaleGroups whether a group can keep what it has captured before the matcher backtracked
      */
     PatternAnalysis(@Nullable PatternNode root, boolean matchesAtEnd, boolean keepsStaleGroups) {
         this.root = root;

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** A part of an {@link PatternAnalysis}. It may reach more positions than the regular expression does, but never fewer. */
+/** A node of the syntax tree in a {@link PatternAnalysis}. It may reach more positions than the regular expression does, but never fewer. */
 sealed interface PatternNode {
 
     /** Returns the positions at which this part can end if it begins at one of the given ones. Changes neither set. */
     BitSet after(BitSet from, PatternScan walk);
 
-    /** Returns this part for the end of a pattern, where nothing can make it give characters back. */
+    /** Returns the variant of this node for the end of a pattern, where nothing follows that could make it backtrack. */
     default PatternNode asLast() {
         return this;
     }
@@ -102,7 +102,7 @@ sealed interface PatternNode {
         }
     }
 
-    /** One or more times the body. */
+    /** One or more repetitions of the body. */
     record Loop(PatternNode body) implements PatternNode {
 
         @Override
@@ -120,7 +120,6 @@ sealed interface PatternNode {
         }
     }
 
-    /** Parts that follow each other. */
     record Sequence(List<PatternNode> parts) implements PatternNode {
 
         @Override
@@ -143,7 +142,6 @@ sealed interface PatternNode {
         }
     }
 
-    /** Alternatives. */
     record Choice(List<PatternNode> branches) implements PatternNode {
 
         @Override
@@ -168,7 +166,7 @@ sealed interface PatternNode {
         }
     }
 
-    /** A condition on what follows. It counts as true, but the walk notes if the number can change it. */
+    /** A condition on what follows, such as a lookahead. It counts as true, but the scan records whether the number can change its result. */
     record Peek(PatternNode body) implements PatternNode {
 
         @Override

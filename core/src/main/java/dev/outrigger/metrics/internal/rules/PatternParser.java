@@ -71,7 +71,7 @@ final class PatternParser {
         return new PatternAnalysis(withoutFinalDollar(root).asLast(), matchesAtEnd, keepsStaleGroups);
     }
 
-    /** A greedy class before the final {@code $} is still the last part. Other conditions could make it give back. */
+    /** Removes a final {@code $}, so that a greedy class before it counts as the last node. Other conditions could make the class backtrack. */
     private PatternNode withoutFinalDollar(PatternNode root) {
         if (source.endsWith("$")
                 && root instanceof PatternNode.Sequence sequence
@@ -184,7 +184,7 @@ final class PatternParser {
         return body;
     }
 
-    /** A class ends at the first bracket with which Java accepts it. */
+    /** Parses a character class. It ends at the first closing bracket up to which Java can compile it. */
     private PatternNode bracketedClass() throws UnknownSyntaxException {
         for (int end = source.indexOf(']', position); end >= 0; end = source.indexOf(']', end + 1)) {
             try {
@@ -227,7 +227,7 @@ final class PatternParser {
         return possessive ? new PatternNode.Sequence(List.of(peek(all, hasCaptures), all)) : all;
     }
 
-    /** An atomic group is a condition too: whether it gives way to a shorter match depends on all that it could read. */
+    /** Creates a lookahead node. An atomic group needs one too, since all text that it could read decides whether it accepts a shorter match. */
     private PatternNode peek(PatternNode body, boolean hasCaptures) {
         peeks++;
         keepsStaleGroups |= hasCaptures;

@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.rules;
 import java.util.BitSet;
 
 /**
- * The state of one pass of an {@link PatternAnalysis} over a text that is followed by an unknown number.
+ * The state of one pass of a {@link PatternAnalysis} over a text that is followed by an unknown number.
  *
  * <p>The positions from 0 to {@link #end} are those of the known text. Two more stand for places in the number.
  */
@@ -33,7 +33,7 @@ final class PatternScan {
         this.budget = new MatchBudget(text);
     }
 
-    /** Returns an empty set of positions, and pays for the step that fills it. */
+    /** Returns an empty set of positions, and charges the budget for the work of filling it. */
     BitSet newPositions() {
         budget.spend(afterNumber);
         return new BitSet(afterNumber + 1);

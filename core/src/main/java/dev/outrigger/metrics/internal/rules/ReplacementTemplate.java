@@ -96,7 +96,7 @@ final class ReplacementTemplate {
         return false;
     }
 
-    /** A further digit belongs to the number only while the pattern has such a group. */
+    /** Returns where a group reference ends. A further digit belongs to it only if the pattern has a group with the resulting number. */
     private static int endOfReference(String source, int start, int groupCount) {
         if (source.startsWith("{", start)) {
             return Math.max(start, source.indexOf('}', start) + 1);

@@ -25,7 +25,6 @@ public final class Rule {
             boolean cache,
             @Nullable String origin) {}
 
-    /** The templates of one label. */
     record Label(ReplacementTemplate name, ReplacementTemplate value) {}
 
     /** A rule without a pattern also matches a text with a line break. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Remembers what the rules make of one leaf. For one thread at a time. */
 public final class RuleCache {
 
-    /** How many new values share the loss of a match that was too costly, so that not every scrape pays for it. */
+    /** After a match that was too costly, this many new values reuse its outcome, so that not every scrape repeats the work. */
     private static final int PAUSE = 15;
 
     private final RuleSet rules;
@@ -62,7 +62,7 @@ public final class RuleCache {
         return number;
     }
 
-    /** Returns false if all values of the class of this one give the same series, or all give none. */
+    /** Returns false if all values of the same class as this value give the same series, or if none of them gives a series. */
     public boolean dependsOn(Object value) {
         if (value instanceof Number given && NumberText.isPlain(given)) {
             return forNumbers() instanceof NumberDecision.Open;
@@ -80,7 +80,8 @@ public final class RuleCache {
     private void update(List<Rule> candidates, Object value) {
         String text = String.valueOf(value.toString());
         MatchInputs texts = new MatchInputs(leaf, text);
-        // A much shorter text has a good chance, as when a long message is cleared. No sample may go uncounted.
+        // Skips matching after a match that was too costly, unless that could lose a sample without counting it. A much
+        // shorter text is tried at once, since it will probably succeed, as when a long message is cleared.
         if (pause > 0
                 && lastValue != null
                 && text.length() > lastValue.toString().length() / 2
@@ -119,7 +120,7 @@ public final class RuleCache {
         return Match.Result.NO_MATCH;
     }
 
-    /** Returns false for a string that no rule with a value can match, from the rule with this index on. */
+    /** Returns false if the value is a string, and no rule from index {@code first} on both sets {@code value} and can match it. */
     private boolean mayGiveSample(int first, MatchInputs texts, Object value) {
         return !(value instanceof String)
                 || rules.rules().stream()

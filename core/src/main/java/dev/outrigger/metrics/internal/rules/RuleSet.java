@@ -51,12 +51,12 @@ public final class RuleSet {
         return customizers.stream().filter(each -> each.fits(bean)).findFirst();
     }
 
-    /** Returns a new plan. It does its work when it is first asked. */
+    /** Returns a new cache for a leaf. It matches the rules at its first use. */
     public RuleCache plan(Leaf leaf) {
         return new RuleCache(this, leaf);
     }
 
-    /** Returns a series with the labels of a customizer, given by attribute, or the loss if a name is invalid or taken. */
+    /** Adds a customizer's attributes to a series as labels. Returns a loss instead if a label name is invalid or already in use. */
     public RuleOutcome withLabels(Series series, Map<String, String> attributes) {
         LabelList labels = new LabelList(naming);
         labels.addAll(series.labels());

@@ -5,13 +5,13 @@ import dev.outrigger.metrics.internal.model.FixedLabels;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The series of a leaf, before samples are grouped. A plan returns the same instance while nothing here changes.
+ * The series of a leaf, before samples are grouped. A {@link RuleCache} returns the same instance while no component changes.
  *
  * @param name a valid name. The reserved endings are removed and {@code _total} is not yet added, unless the names are
- *     those of 0.20
+ *     those of jmx_exporter 0.20
  * @param type gauge, counter or unknown
  * @param labels sorted by name
- * @param ownHelp null for the default, which few series need
+ * @param ownHelp the help that the rule sets; null for the default, which is built on demand because few series need it
  * @param valueHead the value up to its last colon, if it has one and the rule sees it
  */
 public record Series(

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /** Collects the families of a registry of simpleclient, sorted by name. Safe for use by any thread. */
 public record SimpleclientFamilies(CollectorRegistry registry) implements RegistryCalls.Registry {
 
-    /** In one method, since each scrape compares thousands of names. */
+    /** One lambda instead of chained comparators, since each scrape compares thousands of names. */
     private static final Comparator<MetricFamilySamples> BY_NAME_AND_TYPE = (one, other) -> {
         int order = one.name.compareTo(other.name);
         return order != 0 ? order : one.type.compareTo(other.type);

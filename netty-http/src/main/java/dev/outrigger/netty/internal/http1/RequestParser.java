@@ -266,8 +266,7 @@ public final class RequestParser {
     private void parseField(byte[] bytes, int start, int end) {
         int colon = indexOf(bytes, (byte) ':', start, end);
         // A line that starts with a space would continue the previous one (obs-fold). Servers disagree about a space
-        // before the
-        // colon. Neither name is a token.
+        // before the colon. In both cases the name is not a token, so the line is rejected.
         if (colon < 0 || !Ascii.isToken(bytes, start, colon)) {
             throw ProtocolErrors.malformed("each header line must be a name, a colon and a value");
         }

@@ -18,7 +18,7 @@ public final class ConnectionRegistry {
 
     static final int MAX_LONG_LIVED = 64;
 
-    /** The request of a distant or busy client arrives some time after its connection: 200 ms, and one step of the cached clock. */
+    /** How long a new connection may be silent, since its client may be distant or busy: 200 ms, plus one step of the cached clock. */
     private static final long MIN_SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200 + 250);
 
     private final Set<HttpConnection> open = new LinkedHashSet<>();

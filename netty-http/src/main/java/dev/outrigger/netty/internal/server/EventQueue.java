@@ -71,9 +71,7 @@ final class EventQueue implements EventSink {
         }
     }
 
-    /**
-     * Removes and returns all events. From now on, adding an event wakes the event loop, until {@link #markDrainScheduled()}.
-     */
+    /** Removes and returns all events. From now on, adding an event wakes the event loop, until {@link #markDrainScheduled()}. */
     List<byte[]> drain() {
         drainScheduled.set(false);
         List<byte[]> drained = new ArrayList<>();

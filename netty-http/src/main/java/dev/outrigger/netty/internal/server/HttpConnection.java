@@ -105,7 +105,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Answers complete requests of a client that has ended its output. Event streams end, because only a write tells who is gone. */
+    /** Handles a client's half-close. Complete requests are still answered. An event stream ends, since only a write shows if the client is gone. */
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
@@ -250,7 +250,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         invoker.invoke(exchange.route(), parser.head());
     }
 
-    /** Returns whether the response is a long poll or an event stream, and its client certainly there. */
+    /** Returns whether the response is a long poll or an event stream, and the client has not closed its side of the connection. */
     boolean isLongLived() {
         return !inputEnded && responseWriter.isLongLived();
     }

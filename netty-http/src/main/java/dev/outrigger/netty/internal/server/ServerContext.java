@@ -8,7 +8,6 @@ import dev.outrigger.netty.internal.http1.RequestIds;
  * The objects that all connections to one address of a server share.
  *
  * @param limits the time and size limits for clients
- * @param connections the open connections
  * @param auditBacklog the audit events that wait for room in the log
  * @param unreadBodies the large responses that wait for clients
  * @param dispatcher finds and calls the handlers

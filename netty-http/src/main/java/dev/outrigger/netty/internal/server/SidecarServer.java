@@ -58,8 +58,8 @@ public final class SidecarServer {
     /**
      * Binds addresses and starts to accept connections. If that fails, closes the event loop too.
      *
-     * @param listenerConfigs the first one has an IP address
-     * @param first the channel for the first one
+     * @param listenerConfigs the listeners, of which the first must have an IP address
+     * @param first the channel for the first listener
      * @param healthTick a task of the {@link Ticker}; must not block
      * @throws SidecarStartException if one of the addresses cannot be bound; then none is
      */
@@ -92,7 +92,7 @@ public final class SidecarServer {
         return server;
     }
 
-    /** Returns the classes that the first request needs. The event loop should not have to read them, and their initialisers must not meet a full heap. */
+    /** Returns the classes to load before the first request, so that they are not loaded on the event loop or initialised with a full heap. */
     public static List<Class<?>> classesOfARequest() {
         return List.of(
                 AccessEvent.class,
@@ -138,7 +138,7 @@ public final class SidecarServer {
         return fast;
     }
 
-    /** Takes the spare descriptors of all listeners, and waits for that: the host may use up the others right after the start. */
+    /** Reserves the spare file descriptors of all listeners. Waits for that, because the host may use up all descriptors right after the start. */
     public void keepSpareDescriptors() {
         SpareDescriptors.loadClasses();
         runOnEventLoop(CLOSE_TIMEOUT, () -> listeners.forEach(HttpListener::keepSpares));
@@ -149,7 +149,7 @@ public final class SidecarServer {
         return listeners.stream().map(HttpListener::address).toList();
     }
 
-    /** Returns whether the caller is the thread that all connections need, which must not wait for them. */
+    /** Returns whether the caller is the event loop. It serves all connections, so it must not wait for them. */
     public boolean isCalledOnEventLoop() {
         return eventLoop.inEventLoop();
     }
@@ -185,8 +185,7 @@ public final class SidecarServer {
             LOG.warn(
                     "Connections may still be open: the event loop did not close them within 1 s. Look in a thread dump for a handler that blocks it.");
         }
-        // A shared event loop continues to run. This waits until it has closed the connections, which needs the worker
-        // pools.
+        // A shared event loop keeps running. Waits until it has closed the connections, which needs the worker pools.
         runOnEventLoop(CLOSE_TIMEOUT, () -> {});
         eventLoopHolder.close();
     }
@@ -213,8 +212,8 @@ public final class SidecarServer {
     }
 
     /**
-     * Runs a task and waits for it. Returns false if the event loop is blocked, or has ended, as one of the host can do before the sidecar is
-     * closed.
+     * Runs a task and waits for it. Returns false if the event loop is blocked or has ended. An event loop of the host can end before the
+     * sidecar is closed.
      */
     private boolean runOnEventLoop(Duration timeout, Runnable task) {
         try {

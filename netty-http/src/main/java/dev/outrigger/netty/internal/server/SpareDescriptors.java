@@ -19,12 +19,12 @@ final class SpareDescriptors {
     /** How many to keep; none before {@link #open} and after {@link #close}. */
     private int wanted;
 
-    /** Loads what opening and closing one needs, which takes descriptors too. Any thread may call this, and so spare the event loop. */
+    /** Loads the classes that open and close a socket, since loading needs descriptors too. Any thread may do this for the event loop. */
     static void loadClasses() {
         try {
             SocketChannel.open().close();
         } catch (IOException e) {
-            // The process has none even now. The event loop tries again.
+            // The process is already out of descriptors. The event loop tries again.
         }
     }
 
@@ -33,18 +33,18 @@ final class SpareDescriptors {
         refill();
     }
 
-    /** Replaces those that were released, as far as the process has some. */
+    /** Replaces the spares that were released, as far as the process has free descriptors. */
     void refill() {
         try {
             while (spares.size() < wanted) {
                 spares.add(SocketChannel.open());
             }
         } catch (IOException e) {
-            // The process still has none.
+            // The process is still out of descriptors.
         }
     }
 
-    /** Gives one back to the process. Returns false if there is none. */
+    /** Closes one spare to free its descriptor. Returns false if there is none. */
     boolean release() {
         SocketChannel spare = spares.poll();
         if (spare == null) {

@@ -21,7 +21,7 @@ public final class WorkerPool implements LaneExecutor {
 
     private static final long KEEP_ALIVE_SECONDS = 90;
 
-    /** For an idle thread to end. The server has waited for the handlers before. */
+    /** How long {@link #close()} waits for idle threads to end. The server has already waited for the handlers. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
     private final ThreadPoolExecutor executor;
@@ -36,7 +36,7 @@ public final class WorkerPool implements LaneExecutor {
             setDaemon(true);
         }
 
-        /** Notes the thread first: the executor takes any error here to mean that it has not started. */
+        /** Registers the thread before starting it, because the executor takes any error here to mean that the thread has not started. */
         @Override
         @SuppressWarnings("UnsynchronizedOverridesSynchronized") // The overridden method takes its lock itself.
         public void start() {
@@ -83,7 +83,7 @@ public final class WorkerPool implements LaneExecutor {
             executor.execute(task);
             return true;
         } catch (RejectedExecutionException | OutOfMemoryError e) {
-            executor.remove(task); // The queue may have it all the same.
+            executor.remove(task); // The task may have been queued despite the error.
             return false;
         }
     }
@@ -115,7 +115,7 @@ public final class WorkerPool implements LaneExecutor {
         return executor.isShutdown();
     }
 
-    /** Rejects new tasks, and waits a moment for the threads. One whose handler hangs ends when that returns. */
+    /** Rejects new tasks, and waits up to 500 ms for the threads. A thread whose handler hangs ends when the handler returns. */
     void close() {
         executor.shutdown();
         Waits.join(workers, CLOSE_TIMEOUT);

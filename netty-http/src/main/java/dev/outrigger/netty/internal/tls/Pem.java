@@ -70,7 +70,7 @@ public final class Pem {
     }
 
     /**
-     * Reads the first private key. The function returns it for the public key that it belongs to, and for no other.
+     * Reads the first private key. The returned function takes a public key, and returns the private key only if the two are a pair.
      *
      * @throws NamedFileException if there is none, or it is encrypted
      */
@@ -83,7 +83,7 @@ public final class Pem {
                 block.label.equals("PRIVATE KEY") ? block.der : toPkcs8(block.der, publicKey), publicKey);
     }
 
-    /** Returns the blocks with these labels, at least one. What is damaged is a warning, or the error if there is no such block. */
+    /** Returns the blocks with these labels, and throws if there is none. A damaged block is then the error, and otherwise only a warning. */
     private static List<Block> blocks(Path file, byte[] pem, String labels) {
         // A byte order mark may belong only to the first of several files that were joined.
         String bytes = new String(pem, ISO_8859_1);
