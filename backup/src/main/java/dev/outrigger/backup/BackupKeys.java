@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.Identities;
-import dev.outrigger.backup.internal.base.encryption.RecipientParser;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
@@ -20,18 +20,18 @@ record BackupKeys(
         List<SigningKey> alsoAccepted,
         boolean unsignedAccepted,
         boolean clearAllowed,
-        RecipientParser typedRecipients,
+        ParsedRecipients parsedRecipients,
         Optional<HostIdentities> privateKeys) {
 
     static final BackupKeys NONE =
-            new BackupKeys(Optional.empty(), List.of(), false, false, RecipientParser.NONE, Optional.empty());
+            new BackupKeys(Optional.empty(), List.of(), false, false, ParsedRecipients.NONE, Optional.empty());
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final String SET_SIGNING_KEY =
             " Set backup-signing-key-file (or the application's code: signingKeyFile).";
 
     Recipients recipients() {
-        return typedRecipients.usable();
+        return parsedRecipients.usable();
     }
 
     boolean needJagged() {
@@ -40,7 +40,7 @@ record BackupKeys(
 
     /** Returns the health check of the keys; empty if the node neither encrypts nor decrypts. */
     Optional<KeysCheck> healthCheck() {
-        return needJagged() ? Optional.of(new KeysCheck(typedRecipients, privateKeys)) : Optional.empty();
+        return needJagged() ? Optional.of(new KeysCheck(parsedRecipients, privateKeys)) : Optional.empty();
     }
 
     ManifestSigner signer() {
@@ -79,7 +79,7 @@ record BackupKeys(
                             + " If the key must stay off this node, set backup-prove-at=none, and test restores elsewhere.");
         }
         recipients().keys().forEach(BackupKeys::requireUsable);
-        typedRecipients.notes().forEach(note -> LOG.warn("{}", note));
+        parsedRecipients.notes().forEach(note -> LOG.warn("{}", note));
         Identities identities = privateKeys.map(HostIdentities::atStart).orElse(Identities.NONE);
         if (recipients().encrypt()) {
             log(identities);

@@ -23,6 +23,7 @@ import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
+import dev.outrigger.backup.internal.node.BackupWriteHistory;
 import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStores;
 import dev.outrigger.backup.internal.node.KeysCheck;
@@ -30,7 +31,6 @@ import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
-import dev.outrigger.backup.internal.node.UsedLocations;
 import dev.outrigger.backup.internal.node.http.BackupOverview;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.CatalogRoutes;
@@ -142,7 +142,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final WaitingBackupSnapshots waitingBackups;
     private final BackupService backups;
     private final RestoreService restores;
-    private final StoredBackupService maintenance;
+    private final StoredBackupService storedBackups;
     private final DroppedTableService droppedTables;
     private final BackupPolicies policies;
     private final Set<Location> roots;
@@ -180,23 +180,24 @@ public final class Backups implements Extension, AutoCloseable {
         this.queue = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
                 .keep(jobs -> UpkeepCheck.jobsToKeep(policies, jobs))
                 .workers(WORKERS + hostWorkers + chosen.workers())
-                .locations(JobContexts::locationOf)
+                .locations(JobServicesFactory::locationOf)
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.services = JobContexts.services(settings, stores, jobStores, queue, chosen, this::askMembers, () -> names);
+        this.services =
+                JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::askMembers, () -> names);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
-        this.maintenance = new StoredBackupService(services, restores, topology.testedShards());
+        this.storedBackups = new StoredBackupService(services, restores, topology.testedShards());
         this.droppedTables = new DroppedTableService(services);
         this.scheduler = topology.newScheduler(backups);
         this.search = new ReplacementSearch(
-                services.replacement(), services.backup(), services.repositories(), maintenance::list);
+                services.replacement(), services.backup(), services.repositories(), storedBackups::list);
 
         this.replacementCheck = new ReplacementCheck(search);
         this.locationCheck = newLocationCheck(settings);
         this.upkeepCheck = new UpkeepCheck(
-                services, maintenance, deadlines, topology.tableWriter(), settings.writableRoots(), () -> started);
+                services, storedBackups, deadlines, topology.tableWriter(), settings.writableRoots(), () -> started);
         this.unusedSettings = new UnusedSettings(settings);
         this.sidecarWait = new SidecarStartWait(queue);
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
@@ -213,14 +214,14 @@ public final class Backups implements Extension, AutoCloseable {
                 policies.locations().isEmpty() ? settings.roots : policies.locations(),
                 settings::isOnlyRead,
                 services,
-                new UsedLocations(this::jobs, topology::writesTo),
+                new BackupWriteHistory(this::jobs, topology::writesTo),
                 () -> !startedByHost || started);
     }
 
     private Optional<RestoreWait> newRestoreWait(BackupsBuilder settings) {
         return settings.waitForRestore
                 ? Optional.of(RestoreWait.open(
-                        settings.stateDirectory, services.replacement(), search, policies.safeguards()))
+                        settings.stateDirectory, services.replacement(), search, policies.restrictions()))
                 : Optional.empty();
     }
 
@@ -247,7 +248,7 @@ public final class Backups implements Extension, AutoCloseable {
                         new TaskControl(task, topology.backupTransfers()),
                         topology.tableWriter(),
                         waitingBackups,
-                        maintenance,
+                        storedBackups,
                         guard(clearAllowed),
                         scheduler.whyLate(task.task()))
                 .run();
@@ -259,14 +260,14 @@ public final class Backups implements Extension, AutoCloseable {
                 TestRestoreTask.TYPE,
                 options,
                 task -> new TestRestoreTask(services, task, topology.testRestore(), scheduler::scheduleRepair).run());
-        queue.addType(CleanupTask.TYPE, options, task -> new CleanupTask(services, task, maintenance).run());
+        queue.addType(CleanupTask.TYPE, options, task -> new CleanupTask(services, task, storedBackups).run());
         queue.addType(DroppedTableService.TYPE, options, droppedTables);
         queue.addType(BackupScheduler.TYPE, options, scheduler);
     }
 
     /** Returns the guard against unencrypted backups. Recipients in the sidecar's settings override {@code clearAllowed}, even if unused. */
     private Optional<ClearTextGuard> guard(boolean clearAllowed) {
-        Optional<String> refusal = policies.safeguards().active().clearRefusal();
+        Optional<String> refusal = policies.restrictions().active().clearRefusal();
         return clearAllowed && refusal.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClearTextGuard(
@@ -320,7 +321,8 @@ public final class Backups implements Extension, AutoCloseable {
                         services.backup().writer(),
                         latest::metric,
                         scheduler.report()::metric))
-                .statusLine("note", ReplacementRoutes.statusLine(search::note, upkeepCheck::areTablesLost, () -> names))
+                .statusLine(
+                        "note", ReplacementRoutes.statusLine(search::notice, upkeepCheck::areTablesLost, () -> names))
                 .statusLine(
                         "backup",
                         new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline, Optional.empty()))
@@ -348,19 +350,19 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(topology.routes(jobs, sidecar));
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
         BackupOverview overview =
-                new BackupOverview(services, maintenance, this::locations, this::node, locationCheck::requestFailed);
-        routes.addAll(CatalogRoutes.of(maintenance, overview, latest, jobs, sidecar));
+                new BackupOverview(services, storedBackups, this::locations, this::node, locationCheck::requestFailed);
+        routes.addAll(CatalogRoutes.of(storedBackups, overview, latest, jobs, sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
         routes.addAll(ChangedFileRoutes.of(services, sidecar));
-        routes.addAll(ReplacementRoutes.of(services.replacement(), search::note, sidecar));
-        routes.addAll(RestoreRoutes.of(restores, maintenance, jobs, sidecar));
+        routes.addAll(ReplacementRoutes.of(services.replacement(), search::notice, sidecar));
+        routes.addAll(RestoreRoutes.of(restores, storedBackups, jobs, sidecar));
         return DryRunGuard.protect(
                 new RequestListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed).addTo(routes));
     }
 
     private void compareSettings(BackupSettings ofSidecar) {
         unusedSettings.compare(ofSidecar);
-        if (startCalled.get() && policies.safeguards().active().pause()) {
+        if (startCalled.get() && policies.restrictions().active().pause()) {
             scheduled = false;
             schedule(); // Cancels what was planned without the pause.
         } else if (started) {
@@ -382,7 +384,7 @@ public final class Backups implements Extension, AutoCloseable {
     /** Submits cleanups, which record the {@code keep} settings. The startup cleanups may have run before the sidecar's settings were known. */
     private void recordKeepSettings() {
         try {
-            policies.locations().forEach(maintenance::submitCleanupOnce);
+            policies.locations().forEach(storedBackups::submitCleanupOnce);
         } catch (TaskRefusedException | TaskStoreException e) {
             scheduled = false; // The check of the state directory tries it again.
         }
@@ -400,7 +402,7 @@ public final class Backups implements Extension, AutoCloseable {
                 policies.paused(),
                 scheduler.report().meanings(),
                 restoredAt,
-                search.note());
+                search.notice());
     }
 
     /** Returns all locations that this node knows. */
@@ -439,10 +441,10 @@ public final class Backups implements Extension, AutoCloseable {
      */
     private void schedule() {
         try {
-            policies.locations().forEach(maintenance::submitCleanupOnce);
+            policies.locations().forEach(storedBackups::submitCleanupOnce);
             backups.locations().stream()
                     .filter(location -> roots.stream().anyMatch(root -> root.contains(location)))
-                    .forEach(maintenance::submitCleanupOnce);
+                    .forEach(storedBackups::submitCleanupOnce);
             scheduler.updateSchedule();
             deadlines.save();
             scheduled = true;

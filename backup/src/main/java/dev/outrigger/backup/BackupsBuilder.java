@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
-import dev.outrigger.backup.internal.base.encryption.RecipientParser;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.format.manifest.Product;
@@ -307,7 +307,7 @@ public final class BackupsBuilder {
      * @throws IllegalArgumentException if an argument has no such key, there are more than 16, or one is malformed
      */
     public BackupsBuilder encryptTo(String... recipients) {
-        keySources.recipients = Optional.of(KeySources.given(RecipientParser.parse(recipients)));
+        keySources.recipients = Optional.of(KeySources.given(ParsedRecipients.parse(recipients)));
         return this;
     }
 

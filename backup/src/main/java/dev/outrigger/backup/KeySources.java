@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
 import dev.outrigger.backup.internal.base.encryption.KeySettings;
-import dev.outrigger.backup.internal.base.encryption.RecipientParser;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.log.Log;
@@ -29,7 +29,7 @@ final class KeySources {
     final List<Source<SigningKey>> alsoAccepted = new ArrayList<>();
     boolean unsignedAccepted;
     boolean clearAllowed;
-    Optional<Source<RecipientParser>> recipients = Optional.empty();
+    Optional<Source<ParsedRecipients>> recipients = Optional.empty();
     Optional<HostIdentities> identities = Optional.empty();
     private final List<Settings> operator = new ArrayList<>();
 
@@ -66,8 +66,8 @@ final class KeySources {
         return SigningKey.in(file);
     }
 
-    static Source<RecipientParser> recipientsIn(KeyFile file) {
-        return new InFile<>(file, content -> RecipientParser.parse(List.of(content.text())));
+    static Source<ParsedRecipients> recipientsIn(KeyFile file) {
+        return new InFile<>(file, content -> ParsedRecipients.parse(List.of(content.text())));
     }
 
     /** Returns the sources as they are now. Settings that {@link #read} has not applied yet are left out. */
@@ -139,7 +139,7 @@ final class KeySources {
                 List.copyOf(accepted),
                 unsignedAccepted,
                 clearAllowed,
-                recipients.orElse(given(RecipientParser.NONE)).read(),
+                recipients.orElse(given(ParsedRecipients.NONE)).read(),
                 identities);
     }
 }

@@ -4,7 +4,7 @@ import dev.outrigger.backup.KeySources.InFile;
 import dev.outrigger.backup.KeySources.Source;
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
-import dev.outrigger.backup.internal.base.encryption.RecipientParser;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.ops.internal.BackupSettings;
@@ -46,7 +46,7 @@ final class KeysInEffect {
     boolean wouldStayWith(Settings settings) {
         KeySources wanted = sources.copy();
         wanted.apply(settings);
-        List<RecipientParser> recipients = encrypt() ? List.of(keys.typedRecipients()) : List.of();
+        List<ParsedRecipients> recipients = encrypt() ? List.of(keys.parsedRecipients()) : List.of();
         return wanted.unsignedAccepted == keys.unsignedAccepted()
                 && new Used<>(list(sources.signingKey), list(keys.signingKey()), SigningKey::isSameAs)
                         .areIn(list(wanted.signingKey))

@@ -27,7 +27,7 @@ final class UnusedSettings implements HealthCheck {
             + " If these settings are not wanted, remove them and restart";
 
     private final SettingsInEffect inEffect;
-    private final JobRestrictions safeguards;
+    private final JobRestrictions restrictions;
     private volatile Set<Setting> unused = Set.of();
 
     /** Asked in each check, since private keys come and go while the node runs. */
@@ -35,7 +35,7 @@ final class UnusedSettings implements HealthCheck {
 
     UnusedSettings(BackupsBuilder builder) {
         this.inEffect = new SettingsInEffect(builder);
-        this.safeguards = builder.policies.safeguards();
+        this.restrictions = builder.policies.restrictions();
     }
 
     /** Called when the sidecar starts. May read key files. */
@@ -46,7 +46,7 @@ final class UnusedSettings implements HealthCheck {
                 .filter(setting -> inEffect.has(setting, given))
                 .toList();
         used.forEach(values::remove);
-        safeguards.activate(new JobRestrictions.Active(
+        restrictions.activate(new JobRestrictions.Active(
                 clearRefusal(values),
                 TypedValues.is(values.getOrDefault(Setting.BACKUP_PAUSED, ""), "true"),
                 retentionStop(values.keySet()),
@@ -93,7 +93,7 @@ final class UnusedSettings implements HealthCheck {
     }
 
     private String consequences() {
-        JobRestrictions.Active active = safeguards.active();
+        JobRestrictions.Active active = restrictions.active();
         List<String> stopped = new ArrayList<>();
         if (active.clearRefusal().isPresent()) {
             stopped.add("makes no backups");

@@ -161,7 +161,7 @@ class CleanupRequestsTest {
                 .map(piece -> piece.file()
                         .value()
                         .replace("~b1~", "~b2~")
-                        .replace(piece.run().value(), "abcdefghijkm"))
+                        .replace(piece.group().value(), "abcdefghijkm"))
                 .map(ObjectName::new)
                 .findFirst()
                 .orElseThrow();

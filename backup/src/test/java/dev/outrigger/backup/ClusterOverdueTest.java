@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.backup.internal.job.schedule.StoredClaim;
+import dev.outrigger.backup.internal.job.schedule.StoredRunClaim;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
@@ -71,7 +71,7 @@ class ClusterOverdueTest {
                 "{\"last_begun_at\":\"2026-11-23T12:00:00.000Z\",\"member\":\"n4\",\"task\":\"t\",\"left_out\":false"
                         + moreFields + "}";
         for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.BACKUP, ScheduledJob.Kind.VERIFY_ALL)) {
-            RestoreId name = StoredClaim.nameOf(new ScheduledJob(kind, Location.parse(TestCluster.TEST_LOCATION)));
+            RestoreId name = StoredRunClaim.nameOf(new ScheduledJob(kind, Location.parse(TestCluster.TEST_LOCATION)));
             cluster.plans.write(name, PlanStore.ABSENT, claim.getBytes(UTF_8));
         }
         advance(DAY.multipliedBy(2).plusHours(1));

@@ -202,22 +202,22 @@ class IncrementalStoresTest {
                 node.tables.put(TestCluster.UPPER, TableDescription.NONE, Map.of("2/c", node.name.repeat(600_000)));
             }
             TestCluster.Node first = cluster.node("n1");
-            List<List<PieceGroupId>> runs = new ArrayList<>();
+            List<List<PieceGroupId>> groups = new ArrayList<>();
             for (String leader : List.of("n3", "n2", "n3")) {
                 cluster.leaders.put(2, leader);
-                String id = "b" + runs.size();
+                String id = "b" + groups.size();
                 assertThat(first.post("/backup", TestNode.backupRequest(id, RULE.substring(1))))
                         .contains("\"status\":\"completed\"");
                 Manifest backup = new StoredManifests(cluster.sharedStore, ManifestSigner.NONE)
                         .read(new BackupId(id))
                         .orElseThrow();
-                runs.add(backup.table(TestCluster.UPPER)
+                groups.add(backup.table(TestCluster.UPPER)
                         .orElseThrow()
                         .shards()
                         .get(0)
                         .pieces()
                         .orElseThrow()
-                        .runs());
+                        .groups());
             }
 
             first.await(
@@ -229,7 +229,7 @@ class IncrementalStoresTest {
                             first.post("/restore", TestNode.backupRequest("b2", "\"restore_mode\":\"overwrite\""))),
                     "completed");
 
-            assertThat(runs.get(2)).isEqualTo(runs.get(0)).isNotEqualTo(runs.get(1));
+            assertThat(groups.get(2)).isEqualTo(groups.get(0)).isNotEqualTo(groups.get(1));
             await().untilAsserted(
                             () -> assertThat(first.files(TestCluster.UPPER)).containsValue("n3".repeat(600_000)));
         }

@@ -141,7 +141,7 @@ final class CheckpointLinks {
         return new StaleSnapshotException(file.name());
     }
 
-    private <T> T read(LiveFile file, SnapshotFiles.Reading<T> reading) throws IOException {
+    private <T> T read(LiveFile file, SnapshotFileCollector.Reading<T> reading) throws IOException {
         InputStream in;
         try {
             in = table.guard.open(directory.copy.resolve(file.name()), file);

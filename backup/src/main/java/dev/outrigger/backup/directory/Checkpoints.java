@@ -34,7 +34,7 @@ final class Checkpoints {
     private final Predicate<TableName> isRejected;
 
     // Guarded by this.
-    private final Map<TableName, CheckpointRun> runs = new HashMap<>();
+    private final Map<TableName, RunningCheckpoint> runs = new HashMap<>();
     private final Map<TableName, CheckpointSpace> spaces = new HashMap<>();
     private final List<TableName> restoring = new ArrayList<>();
     private boolean isStopped;
@@ -51,7 +51,7 @@ final class Checkpoints {
      * @param temporary a directory on the file system of the table
      */
     Optional<TableSnapshot> take(LiveTable table, Path temporary) throws Exception {
-        CheckpointRun run = register(table, temporary);
+        RunningCheckpoint run = register(table, temporary);
         try {
             requireOpen(table);
             if (Files.notExists(table.directory, NOFOLLOW_LINKS)) {
@@ -65,7 +65,7 @@ final class Checkpoints {
         }
     }
 
-    private synchronized CheckpointRun register(LiveTable table, Path temporary)
+    private synchronized RunningCheckpoint register(LiveTable table, Path temporary)
             throws InterruptedException, TableException {
         TableName name = table.name;
         // The action of a canceled backup may be about to return.
@@ -86,18 +86,18 @@ final class Checkpoints {
                     "A restore is replacing table " + name + ". Back it up again when the restore has ended.");
         }
         CheckpointSpace space = spaces.computeIfAbsent(name, first -> new CheckpointSpace());
-        CheckpointRun run = new CheckpointRun(settings, table, temporary, space);
+        RunningCheckpoint run = new RunningCheckpoint(settings, table, temporary, space);
         runs.put(name, run);
         return run;
     }
 
-    private Optional<CheckpointRun> runOf(TableName table) {
+    private Optional<RunningCheckpoint> runOf(TableName table) {
         forgetEnded();
         return Optional.ofNullable(runs.get(table));
     }
 
     private synchronized void forgetEnded() {
-        runs.values().removeIf(CheckpointRun::isOver);
+        runs.values().removeIf(RunningCheckpoint::isOver);
     }
 
     /** Fails for a table that the host could not open. Its files must not become a good backup, which would displace older ones. */
@@ -118,7 +118,8 @@ final class Checkpoints {
         restoring.add(table);
         boolean isFree = false;
         try {
-            isFree = await(() -> runOf(table).filter(CheckpointRun::usesTable).isEmpty());
+            isFree = await(
+                    () -> runOf(table).filter(RunningCheckpoint::usesTable).isEmpty());
         } finally {
             if (!isFree) {
                 resume(table);
@@ -143,14 +144,14 @@ final class Checkpoints {
                 return false;
             }
             CurrentJob.throwIfStopped();
-            wait(CheckpointRun.POLL_MILLIS);
+            wait(RunningCheckpoint.POLL_MILLIS);
         }
         return true;
     }
 
     /** Abandons the running checkpoints, and waits briefly for their actions. No checkpoint can begin afterwards. */
     void stop() {
-        List<CheckpointRun> running;
+        List<RunningCheckpoint> running;
         synchronized (this) {
             isStopped = true;
             running = List.copyOf(runs.values());

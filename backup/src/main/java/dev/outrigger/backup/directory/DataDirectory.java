@@ -41,8 +41,8 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
     final Path realOwn;
     final StagingDirectory staging;
     final TableReopener reopening;
-    final UnclosedFiles unclosed;
-    final StartupFileScan startSurvey = new StartupFileScan(this);
+    final UnclosedFileCheck unclosed;
+    final StartupFileScan startupScan = new StartupFileScan(this);
 
     private final HardLinkFinder hardLinks = new HardLinkFinder();
 
@@ -52,7 +52,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
         this.realOwn = realOwn;
         this.staging = new StagingDirectory(own.resolve("restores"));
         this.reopening = new TableReopener(settings, this);
-        this.unclosed = new UnclosedFiles(settings, this);
+        this.unclosed = new UnclosedFileCheck(settings, this);
     }
 
     abstract List<TableName> tables() throws IOException;
@@ -132,7 +132,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
 
     @Override
     public List<FilesAtStart> filesAtStart() {
-        return List.of(startSurvey);
+        return List.of(startupScan);
     }
 
     @Override

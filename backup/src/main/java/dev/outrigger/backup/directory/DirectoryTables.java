@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.OpenLayouts;
-import dev.outrigger.backup.internal.host.RestoredTree;
+import dev.outrigger.backup.internal.host.StagedTableFinisher;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.spi.BackupSource;
@@ -220,7 +220,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
                 exchange(staged.restore(), staged.table()).recover();
             }
             closer.noteDirectories();
-            data.startSurvey.take();
+            data.startupScan.take();
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -401,7 +401,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             // This visits every file, so do it before taking the host's lock. The staged directory is missing if an
             // earlier call has moved it into place.
             if (Files.isDirectory(staged.shards().get(0).directory())) {
-                RestoredTree.complete(staged, data.directory(table));
+                StagedTableFinisher.complete(staged, data.directory(table));
             }
             putInPlace(staged);
         } catch (Exception e) {
@@ -566,7 +566,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public Optional<Map<Integer, String>> rehearse(StagedTable staged) throws Exception {
-        RestoredTree.complete(staged, data.directory(staged.table()));
+        StagedTableFinisher.complete(staged, data.directory(staged.table()));
         return settings.fingerprintOf(staged.shards().get(0).directory()).map(found -> Map.of(0, found));
     }
 

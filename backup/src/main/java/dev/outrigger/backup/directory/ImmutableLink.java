@@ -54,8 +54,8 @@ record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number,
     }
 
     @Override
-    public boolean isAtRest(FileIdentity identity, IdleFileCheck survey) {
-        return survey.isAtRest(identity, table.clockOffset());
+    public boolean isAtRest(FileIdentity identity, IdleFileCheck idleCheck) {
+        return idleCheck.isAtRest(identity, table.clockOffset());
     }
 
     /** Tells whether length or time show a change since the snapshot. Opens no file. */

@@ -30,7 +30,7 @@ final class LiveTable {
     final Path directory;
     final LockSafeFileCloser guard;
     final TableReopener reopening;
-    final UnclosedFiles unclosed;
+    final UnclosedFileCheck unclosed;
 
     final ChangedLinkedFiles staleFiles = new ChangedLinkedFiles();
 

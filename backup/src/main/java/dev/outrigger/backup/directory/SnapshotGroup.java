@@ -179,7 +179,7 @@ final class SnapshotGroup implements Closeable {
                             warnings.add(Sentences.join("This backup may lack the latest writes", found.describe())));
         }
         ChangedLinkedFiles stale = requireNonNull(staleFiles.get(table));
-        SnapshotFiles visitor = new SnapshotFiles(settings, table, links, moment, stale, isClosed);
+        SnapshotFileCollector visitor = new SnapshotFileCollector(settings, table, links, moment, stale, isClosed);
         List<ShardFile> files = visitor.take();
         if (!visitor.excludedNames.isEmpty()) {
             warnings.add(visitor.describeExcluded(table.name));

@@ -87,7 +87,7 @@ final class StoppedDataDirectory implements StoppedTables {
     @Override
     public void recordFiles() throws IOException {
         if (interrupted().isEmpty()) { // Otherwise a table may be missing only between its two renames.
-            data.startSurvey.take();
+            data.startupScan.take();
         }
     }
 

@@ -33,7 +33,7 @@ record ImmutableOpener(Path file, long bytes) implements ShardFile.Opener, Immut
     }
 
     @Override
-    public boolean isAtRest(FileIdentity identity, IdleFileCheck survey) {
-        return survey.isAtRest(identity, Duration.ZERO);
+    public boolean isAtRest(FileIdentity identity, IdleFileCheck idleCheck) {
+        return idleCheck.isAtRest(identity, Duration.ZERO);
     }
 }

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.simulator.Coverage.Event;
 import dev.outrigger.backup.store.MemoryStore.Step;
@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * operation on the store it may give way to another one, so a seed decides the order of requests and of replies. Only the branch that runs
  * reads and writes the fields.
  */
-final class Branches implements ShardThreads.Scheduler {
+final class Branches implements ParallelCalls.Scheduler {
 
     static final int MAX_AT_ONCE = 4;
 

@@ -53,13 +53,13 @@ final class OlderRelease {
                 return;
             }
             if (decided.get().status().isBackup()) {
-                decided.get().runs().forEach(used::add);
+                decided.get().groups().forEach(used::add);
             }
         }
         if (listed.containsAll(pieces.members(series))) {
             List<PieceName> unused = new ArrayList<>();
             pieces.forEach(series, (name, bytes) -> {
-                if (listed.contains(new SeriesMarkName.Member(id, name.writer())) && !used.contains(name.run())) {
+                if (listed.contains(new SeriesMarkName.Member(id, name.writer())) && !used.contains(name.group())) {
                     unused.add(name);
                 }
             });

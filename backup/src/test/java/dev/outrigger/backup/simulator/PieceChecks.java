@@ -220,12 +220,12 @@ final class PieceChecks {
 
     /** Checks that no piece was removed that an existing backup has. */
     void requireNeeded() {
-        Set<String> runs = removed.isEmpty() ? Set.of() : runsOf(needed.keySet().stream());
+        Set<String> groups = removed.isEmpty() ? Set.of() : runsOf(needed.keySet().stream());
         for (Piece piece : removed) {
             if (needed.containsKey(piece)) {
                 throw new Violation("a piece of a backup is missing", piece + " of " + needed.get(piece));
             }
-            coverage.add(Coverage.Event.SINGLE_PIECES_REMOVED, runs.contains(piece.run()) ? 1 : 0);
+            coverage.add(Coverage.Event.SINGLE_PIECES_REMOVED, groups.contains(piece.run()) ? 1 : 0);
         }
         removed.clear();
     }

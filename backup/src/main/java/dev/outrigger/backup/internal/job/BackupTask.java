@@ -6,9 +6,9 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.operation.create.BackupJobState;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
-import dev.outrigger.backup.internal.operation.create.BackupSnapshots;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
@@ -37,10 +37,10 @@ public final class BackupTask extends JobAttempt {
     private final BackupRequest request;
     private final TableWriter writer;
     private final WaitingBackupSnapshots waiting;
-    private final StoredBackupService maintenance;
+    private final StoredBackupService storedBackups;
     private final Optional<ClearTextGuard> guard;
     private final Optional<String> whyLate;
-    private final BackupTurn turn;
+    private final BackupClaimFence turn;
 
     /**
      * @param guard empty if unencrypted backups are always allowed
@@ -51,17 +51,17 @@ public final class BackupTask extends JobAttempt {
             TaskControl control,
             TableWriter writer,
             WaitingBackupSnapshots waiting,
-            StoredBackupService maintenance,
+            StoredBackupService storedBackups,
             Optional<ClearTextGuard> guard,
             Optional<String> whyLate) {
         super(services, control);
         this.request = BackupRequest.decode(control.task().payload());
         this.writer = writer;
         this.waiting = waiting;
-        this.maintenance = maintenance;
+        this.storedBackups = storedBackups;
         this.guard = guard;
         this.whyLate = whyLate;
-        this.turn = new BackupTurn(services, control);
+        this.turn = new BackupClaimFence(services, control);
         control.retryDuring(services.outages());
     }
 
@@ -80,7 +80,7 @@ public final class BackupTask extends JobAttempt {
             cleanUp(late);
             throw late;
         }
-        BackupSnapshots snapshots = waiting.resume(control.task().id());
+        BackupJobState snapshots = waiting.resume(control.task().id());
         BackupOutcome outcome = new RestoreSpaceCheck(services, control.task().id()).addWarning(write(snapshots));
         BackupResult result = BackupResult.of(outcome, control.task().id(), snapshots.statistics());
         if (outcome.outcome() == JobOutcome.FAILED) {
@@ -101,7 +101,7 @@ public final class BackupTask extends JobAttempt {
         services.metrics().recordResult(request.location(), result);
         JobServices.followUp(
                 request.location(),
-                location -> maintenance.submitAfterBackup(
+                location -> storedBackups.submitAfterBackup(
                         location, outcome.increment().isPresent()));
         if (services.policies().at(request.location()).isPresent()) {
             services.metrics().at(request.location()).recordChange();
@@ -109,14 +109,14 @@ public final class BackupTask extends JobAttempt {
         return new TaskResult(Optional.of(new String(result.encode(), UTF_8)));
     }
 
-    private BackupOutcome write(BackupSnapshots snapshots) throws IOException, RejectedRequestException, TaskFailure {
+    private BackupOutcome write(BackupJobState snapshots) throws IOException, RejectedRequestException, TaskFailure {
         boolean waits = false;
         Retries.Condition limit = snapshots.space().begin(control.task().id(), control);
         try (limit;
                 BackupRepository repository = services.repositories().open(request.location(), control)) {
             BackupAttempt attempt = at(repository);
             guard.ifPresent(attempt::guardBy);
-            attempt.avoidSeriesOf(job -> maintenance.writerState(job) == LockOwnerState.UNKNOWN);
+            attempt.avoidSeriesOf(job -> storedBackups.writerState(job) == LockOwnerState.UNKNOWN);
             // Does not retry, because this call holds a lock that routes and health checks need.
             attempt.stampWith(services.replacement()
                     .beforeBackup(
@@ -140,7 +140,7 @@ public final class BackupTask extends JobAttempt {
         }
     }
 
-    private BackupOutcome runInTurn(BackupAttempt attempt, BackupSnapshots snapshots)
+    private BackupOutcome runInTurn(BackupAttempt attempt, BackupJobState snapshots)
             throws IOException, BackupConflictException, TaskFailure {
         attempt.fenceBy(turn);
         try {
@@ -225,7 +225,7 @@ public final class BackupTask extends JobAttempt {
                 at(repository).abort();
             } catch (IOException | RejectedRequestException | RuntimeException | Error e) {
                 LOG.warn("Some files of backup {} may remain; a cleanup removes them later", request.id(), e);
-                JobServices.followUp(request.location(), maintenance::submitCleanupLater);
+                JobServices.followUp(request.location(), storedBackups::submitCleanupLater);
             }
         }
         return Optional.empty();

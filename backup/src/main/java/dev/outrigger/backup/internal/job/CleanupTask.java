@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.repository.CompletedTestRestore;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
-import dev.outrigger.backup.internal.repository.series.PieceCount;
+import dev.outrigger.backup.internal.repository.series.SeriesSize;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.json.JsonWriter;
@@ -37,11 +37,11 @@ public final class CleanupTask extends StoredBackupTask {
 
     static final Duration INTERVAL = Duration.ofDays(1);
 
-    private final StoredBackupService maintenance;
+    private final StoredBackupService storedBackups;
 
-    public CleanupTask(JobServices services, TaskContext task, StoredBackupService maintenance) {
+    public CleanupTask(JobServices services, TaskContext task, StoredBackupService storedBackups) {
         super(services, task);
-        this.maintenance = maintenance;
+        this.storedBackups = storedBackups;
     }
 
     @Override
@@ -53,18 +53,18 @@ public final class CleanupTask extends StoredBackupTask {
         Optional<BackupSelection> selection = request.selection();
         Optional<RetentionRule> rule =
                 selection.isPresent() ? Optional.empty() : services.policies().activeRetention(request.location());
-        Long lastCollection = null;
+        Long lastCleanup = null;
         if (!request.dryRun()) {
             services.repositories().probe(repository);
             if (rule.isPresent()) {
                 services.replacement().beforeRule(repository);
             }
             summary.recordLongestRestore(
-                    maintenance.markerCleanup(repository, control).run());
+                    storedBackups.markerCleanup(repository, control).run());
             // Without this entry the next cleanup is a full one, which removes what this job leaves if it fails.
-            lastCollection = maintenance.lastCollections.remove(request.location());
+            lastCleanup = storedBackups.lastCleanups.remove(request.location());
         }
-        Optional<Long> recent = Optional.ofNullable(lastCollection)
+        Optional<Long> recent = Optional.ofNullable(lastCleanup)
                 .filter(last -> request instanceof StoredBackupRequest.AfterBackup
                         && services.nanoTime().getAsLong() - last < INTERVAL.toNanos());
         if (recent.isEmpty()) {
@@ -79,7 +79,7 @@ public final class CleanupTask extends StoredBackupTask {
         if (recent.isPresent() && expiration.skipped().isEmpty()) {
             summary.recordBackups(context.writer(), expiration.remaining());
             collected = finishOwn(expired, expiration.newestMember(), repository);
-            maintenance.lastCollections.put(request.location(), recent.get());
+            storedBackups.lastCleanups.put(request.location(), recent.get());
         } else {
             collected = collect(expired, repository);
         }
@@ -101,11 +101,11 @@ public final class CleanupTask extends StoredBackupTask {
             throws IOException {
         Optional<SeriesId> toSweep = newest.map(SeriesMarkName.Member::series);
         if (expired.isEmpty() && newest.isPresent()) {
-            PieceCount count = PieceCount.of(repository, newest.get());
+            SeriesSize count = SeriesSize.of(repository, newest.get());
             summary.recordPieces(Map.of(newest.get().series(), count.bytes()));
             toSweep = toSweep.filter(any -> count.needsSweep());
         }
-        SweepReadPolicy reading = maintenance.sweeps.afterBackup(request.location(), context.writer());
+        SweepReadPolicy reading = storedBackups.sweeps.afterBackup(request.location(), context.writer());
         CleanupResult collected = new BackupDeletion(context, repository).finish(expired, toSweep, reading, control);
         summary.recordPieces(collected.pieceBytes());
         return collected;
@@ -122,21 +122,21 @@ public final class CleanupTask extends StoredBackupTask {
 
     private CleanupResult collect(List<BackupId> expired, BackupRepository repository) throws IOException {
         long begin = services.nanoTime().getAsLong();
-        LocationCleanup collection = maintenance.collection(repository, control);
-        CleanupResult collected = collection.run(request.backup(), expired, listReading());
-        summary.recordCollection(collection.totals(), collected.orphans());
+        LocationCleanup cleanup = storedBackups.cleanup(repository, control);
+        CleanupResult collected = cleanup.run(request.backup(), expired, listReading());
+        summary.recordCleanup(cleanup.totals(), collected.orphans());
         if (!request.dryRun()) {
             services.metrics().recordAbortedUploads(collected.abortedUploads());
             summary.recordAllPieces(collected.pieceBytes());
-            maintenance.lastCollections.put(request.location(), begin);
+            storedBackups.lastCleanups.put(request.location(), begin);
         }
         return collected;
     }
 
     private SweepReadPolicy listReading() {
         return request instanceof StoredBackupRequest.AfterBackup || request instanceof StoredBackupRequest.Routine
-                ? maintenance.sweeps.routine(request.location(), context.writer())
-                : maintenance.sweeps.onRequest(request.location());
+                ? storedBackups.sweeps.routine(request.location(), context.writer())
+                : storedBackups.sweeps.onRequest(request.location());
     }
 
     private TaskResult removeFiles(BackupId id, BackupRepository repository) throws IOException {

@@ -58,7 +58,7 @@ public record DataOriginFinder(
 
     @Override
     public Optional<BackupReference> encryptedInNotice(Location location) throws IOException {
-        return search.noteBeforeBackup(location).stream()
+        return search.noticeBeforeBackup(location).stream()
                 .flatMap(note -> note.backups().stream())
                 .filter(backup -> backup.recipients().encrypt())
                 .findFirst()

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePreview;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
 import dev.outrigger.backup.internal.operation.restore.RestoredTable;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.StoreChecks;
+import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.RestoreId;
@@ -76,7 +76,11 @@ public final class RestoreService {
         try {
             Planned planned = services.repositories()
                     .checks()
-                    .run(request.location(), StoreChecks.TIMEOUT, () -> plan(request, restore, marked, unmark), unmark);
+                    .run(
+                            request.location(),
+                            TimedStoreCalls.TIMEOUT,
+                            () -> plan(request, restore, marked, unmark),
+                            unmark);
             try {
                 return store(planned);
             } catch (Exception e) {
@@ -84,7 +88,7 @@ public final class RestoreService {
                         .checks()
                         .run(
                                 request.location(),
-                                StoreChecks.TIMEOUT,
+                                TimedStoreCalls.TIMEOUT,
                                 () -> {
                                     unmark.run();
                                     return true;
@@ -131,7 +135,7 @@ public final class RestoreService {
     public CheckedRestore dryRun(RestoreRequest request, DryRunDepth depth) throws Exception {
         return services.repositories()
                 .checks()
-                .run(request.location(), StoreChecks.TIMEOUT, () -> check(request, depth), () -> {});
+                .run(request.location(), TimedStoreCalls.TIMEOUT, () -> check(request, depth), () -> {});
     }
 
     private CheckedRestore check(RestoreRequest request, DryRunDepth depth) throws Exception {

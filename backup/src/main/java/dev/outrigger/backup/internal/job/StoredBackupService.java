@@ -21,7 +21,7 @@ import dev.outrigger.backup.internal.operation.restore.TestRestoreSpaceCheck;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.StoreChecks;
+import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -47,7 +47,7 @@ public final class StoredBackupService {
     private static final Duration CLEANUP_DELAY = Duration.ofSeconds(30);
 
     /** When this process began its last full cleanup of each location, in nanoseconds of the monotonic clock. */
-    final Map<Location, Long> lastCollections = new ConcurrentHashMap<>();
+    final Map<Location, Long> lastCleanups = new ConcurrentHashMap<>();
 
     final SweepReadPolicy.History sweeps = new SweepReadPolicy.History();
 
@@ -169,7 +169,7 @@ public final class StoredBackupService {
     public Task testRestore(BackupId id, Location location) throws Exception {
         BackupId stored = services.repositories()
                 .checks()
-                .run(location, StoreChecks.TIMEOUT, () -> requireProvable(id, location), () -> {});
+                .run(location, TimedStoreCalls.TIMEOUT, () -> requireProvable(id, location), () -> {});
         return submit(TestRestoreTask.TYPE, new One(location, stored, false));
     }
 
@@ -229,7 +229,7 @@ public final class StoredBackupService {
             throws IOException, RejectedRequestException {
         return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
-            collection(repository, JobControl.NONE).requireUnfinished(stored);
+            cleanup(repository, JobControl.NONE).requireUnfinished(stored);
             return new Unfinished(location, stored, dryRun);
         }));
     }
@@ -240,7 +240,7 @@ public final class StoredBackupService {
         return submit(CleanupTask.TYPE, new All(location, dryRun));
     }
 
-    LocationCleanup collection(BackupRepository repository, JobControl control) {
+    LocationCleanup cleanup(BackupRepository repository, JobControl control) {
         return new LocationCleanup(services.backup(), repository, this::writerState, control);
     }
 

@@ -113,7 +113,7 @@ public final class TestRestoreTask extends StoredBackupTask {
             Manifest backup = repository.manifests().requireLatest(testedBackup.get());
             RejectedRequestException.requireProduct(backup, context.product().name());
             repository.files().requireKey(backup.recipients());
-            return proveOrRepair(backup, repository);
+            return testOrRepair(backup, repository);
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.RESTORING && !control.mayWait() && !control.isCanceled()) {
                 throw new RejectedRequestException(
@@ -143,7 +143,7 @@ public final class TestRestoreTask extends StoredBackupTask {
                 services.protection().end(request.location(), id, control.task().id()));
     }
 
-    private TaskResult proveOrRepair(Manifest backup, BackupRepository repository)
+    private TaskResult testOrRepair(Manifest backup, BackupRepository repository)
             throws IOException, RejectedRequestException {
         VerificationHistory earlier = repository.verifications().of(backup.id());
         try {

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.base.encryption.HostIdentities;
-import dev.outrigger.backup.internal.base.encryption.RecipientParser;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
@@ -29,10 +29,10 @@ public final class KeysCheck implements HealthCheck {
             + " backups: correct them, restart the node and make a backup. Otherwise add the private key of a"
             + " recipient, or remove all private keys from the node; that needs no restart.";
 
-    private final RecipientParser recipients;
+    private final ParsedRecipients recipients;
     private final Optional<HostIdentities> identities;
 
-    public KeysCheck(RecipientParser recipients, Optional<HostIdentities> identities) {
+    public KeysCheck(ParsedRecipients recipients, Optional<HostIdentities> identities) {
         this.recipients = recipients;
         this.identities = identities;
     }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 
 /**
  * The check {@code backup-locations}: tells whether a backup could be written now, before the first one needs it. Not critical, since the node serves
- * its data all the same. Each call starts the {@linkplain LocationWriteCheck tests} that are due. Safe for use by many threads.
+ * its data all the same. Each call starts the {@linkplain LocationAccessCheck tests} that are due. Safe for use by many threads.
  */
 public final class LocationCheck implements HealthCheck {
 
@@ -30,7 +30,7 @@ public final class LocationCheck implements HealthCheck {
     /** How long a call waits for the tests: enough for a directory, and well below the check's timeout. The next call reports slower tests. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    private final List<LocationWriteCheck> trials;
+    private final List<LocationAccessCheck> accessChecks;
     private final BooleanSupplier started;
 
     /**
@@ -43,11 +43,11 @@ public final class LocationCheck implements HealthCheck {
             Collection<Location> locations,
             Predicate<Location> onlyRead,
             JobServices services,
-            UsedLocations history,
+            BackupWriteHistory history,
             BooleanSupplier started) {
-        this.trials = locations.stream()
+        this.accessChecks = locations.stream()
                 .distinct()
-                .map(location -> new LocationWriteCheck(
+                .map(location -> new LocationAccessCheck(
                         location, onlyRead.test(location), services.repositories(), history, services.nanoTime()))
                 .toList();
         this.started = started;
@@ -56,22 +56,22 @@ public final class LocationCheck implements HealthCheck {
     @Override
     public HealthResult check() {
         if (started.getAsBoolean()) {
-            trials.forEach(LocationWriteCheck::startIfDue);
+            accessChecks.forEach(LocationAccessCheck::startIfDue);
         }
         BackgroundCall.join(calls(), PATIENCE);
         List<String> failures = new ArrayList<>();
         Set<String> actions = new LinkedHashSet<>();
         List<String> notes = new ArrayList<>();
-        for (LocationWriteCheck trial : trials) {
-            Optional<LocationWriteCheck.Finding> finding = trial.finding();
+        for (LocationAccessCheck access : accessChecks) {
+            Optional<LocationAccessCheck.Finding> finding = access.finding();
             if (finding.isEmpty()) {
-                notes.add(trial.location() + " is not tried yet.");
+                notes.add(access.location() + " is not tried yet.");
                 continue;
             }
-            finding.get().warnings().forEach(warning -> notes.add(trial.location() + ": " + warning));
+            finding.get().warnings().forEach(warning -> notes.add(access.location() + ": " + warning));
             finding.get().failure().ifPresent(failure -> {
-                String verb = trial.isOnlyRead() ? "read" : "written";
-                failures.add(Sentences.join("No backup can be " + verb + " at " + trial.location(), failure.cause()));
+                String verb = access.isOnlyRead() ? "read" : "written";
+                failures.add(Sentences.join("No backup can be " + verb + " at " + access.location(), failure.cause()));
                 actions.add(
                         failure.remedy().isEmpty() ? "Check the store or the disk of the location." : failure.remedy());
             });
@@ -84,7 +84,7 @@ public final class LocationCheck implements HealthCheck {
 
     /** Called when a request has failed because of a location. The next call of the check tries them again. Does not block. */
     public void requestFailed() {
-        trials.forEach(LocationWriteCheck::requestFailed);
+        accessChecks.forEach(LocationAccessCheck::requestFailed);
     }
 
     /**
@@ -100,6 +100,6 @@ public final class LocationCheck implements HealthCheck {
     }
 
     private List<? extends BackgroundCall<?>> calls() {
-        return trials.stream().map(LocationWriteCheck::call).toList();
+        return accessChecks.stream().map(LocationAccessCheck::call).toList();
     }
 }

@@ -90,7 +90,7 @@ public final class BackupRepository implements AutoCloseable {
          */
         BackupRepository open(String location) throws IOException, RejectedRequestException;
 
-        /** Opens a repository for a caller that must not hang with its store. A node does that as {@link StoreChecks} describes. */
+        /** Opens a repository for a caller that must not hang with its store. A node does that as {@link TimedStoreCalls} describes. */
         default <T> T ask(String location, Query<T> query) throws IOException, RejectedRequestException {
             try (BackupRepository repository = open(location)) {
                 return query.run(repository);
@@ -171,8 +171,8 @@ public final class BackupRepository implements AutoCloseable {
         return new PieceStore(store, signer);
     }
 
-    public ColdStoragePieces archivedPieces() throws IOException {
-        return new ColdStoragePieces(store.pieces(), pieces());
+    public ArchivedPieceCheck archivedPieces() throws IOException {
+        return new ArchivedPieceCheck(store.pieces(), pieces());
     }
 
     /** Writes the damage marker that ends a series. If that fails, {@link #hasEnded} tries again. */

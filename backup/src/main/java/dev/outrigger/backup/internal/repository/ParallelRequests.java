@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.base.disk.IoAction;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class ParallelRequests {
         for (T item : items) {
             work.add(() -> query.ask(item));
         }
-        return new ShardThreads("lookup", limit > 1 && work.size() > 1 ? limit : 0).runIo(work);
+        return new ParallelCalls("lookup", limit > 1 && work.size() > 1 ? limit : 0).runIo(work);
     }
 
     public <T> void forEach(Collection<? extends T> items, Action<T> action) throws IOException {

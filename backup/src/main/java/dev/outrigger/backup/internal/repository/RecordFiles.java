@@ -66,7 +66,7 @@ public final class RecordFiles {
 
     /** Tells whether a read has failed because of that record, while the store returns other files. */
     public boolean isCauseOf(StoreException failure, RecordName name, int maxBytes) throws IOException {
-        return new UnreadableDocument(store, name.file(), maxBytes).isCauseOf(failure);
+        return new UnreadableFileCheck(store, name.file(), maxBytes).isCauseOf(failure);
     }
 
     /** Writes a record whose name must be free, as {@link ObjectStore#putIfAbsent} does. */

@@ -5,10 +5,10 @@ import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.Diagnosis;
@@ -40,7 +40,7 @@ public final class Repositories implements BackupRepository.Opener {
     private final Consumer<BackupRepository> whenOpened;
     private final String nodeId;
     private final boolean unconditionalAllowed;
-    private final StoreChecks checks;
+    private final TimedStoreCalls checks;
     private final int maxParallelRequests;
     private final PendingDamageMarks unwrittenMarks = new PendingDamageMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
@@ -64,7 +64,7 @@ public final class Repositories implements BackupRepository.Opener {
             Consumer<BackupRepository> whenOpened,
             String nodeId,
             boolean unconditionalAllowed,
-            StoreChecks checks,
+            TimedStoreCalls checks,
             int maxParallelRequests) {
         this.maxParallelRequests = maxParallelRequests;
         this.checks = checks;
@@ -98,7 +98,7 @@ public final class Repositories implements BackupRepository.Opener {
     /** Returns cause and remedy of a failure that no store has explained. */
     public static Diagnosis diagnose(IOException failure) {
         if (failure.getCause() instanceof OutOfMemoryError) {
-            return ShardThreads.NO_MEMORY;
+            return ParallelCalls.NO_MEMORY;
         }
         return failure instanceof ExplainedException
                 ? new Diagnosis(String.valueOf(failure.getMessage()), "")
@@ -148,9 +148,9 @@ public final class Repositories implements BackupRepository.Opener {
         return ask(parseLocation(location), query);
     }
 
-    /** Opens a repository for a request, or for a job at another location. Gives up as {@link StoreChecks} describes. */
+    /** Opens a repository for a request, or for a job at another location. Gives up as {@link TimedStoreCalls} describes. */
     public <T> T ask(Location location, BackupRepository.Query<T> query) throws IOException, RejectedRequestException {
-        return ask(location, StoreChecks.TIMEOUT, query);
+        return ask(location, TimedStoreCalls.TIMEOUT, query);
     }
 
     /** Runs a query at a location, and gives up if the store is silent for the given timeout. */
@@ -167,7 +167,7 @@ public final class Repositories implements BackupRepository.Opener {
                 () -> {});
     }
 
-    public StoreChecks checks() {
+    public TimedStoreCalls checks() {
         return checks;
     }
 

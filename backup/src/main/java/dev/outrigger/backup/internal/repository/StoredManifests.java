@@ -99,7 +99,7 @@ public final class StoredManifests {
 
     /** Throws the failure of a read again, unless it concerns only that manifest. */
     BadManifestException notReturned(BackupId id, StoreException failure) throws IOException {
-        if (!new UnreadableDocument(store, new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1)
+        if (!new UnreadableFileCheck(store, new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1)
                 .isCauseOf(failure)) {
             throw failure;
         }

@@ -112,7 +112,7 @@ public final class VerificationRecords {
             return store.read(name.file(), VerificationRecord.MAX_BYTES + 1)
                     .flatMap(document -> VerificationRecord.decode(document, name.id()));
         } catch (StoreException e) {
-            if (!new UnreadableDocument(store, name.file(), VerificationRecord.MAX_BYTES + 1).isCauseOf(e)) {
+            if (!new UnreadableFileCheck(store, name.file(), VerificationRecord.MAX_BYTES + 1).isCauseOf(e)) {
                 throw e;
             }
             return Optional.empty();

@@ -40,8 +40,8 @@ final class AlternativeBackups {
         }
 
         String describe() {
-            return backup.id().clientId() + " (" + Wording.time(content().time()) + ", "
-                    + Wording.size(content().sizeBytes())
+            return backup.id().clientId() + " (" + DisplayFormats.time(content().time()) + ", "
+                    + DisplayFormats.size(content().sizeBytes())
                     + doubt.map(", "::concat).orElse("") + ")";
         }
     }

@@ -81,7 +81,7 @@ final class EmptyLocationCheck {
         }
         if (!backups.isEmpty()) {
             List<String> writers = backups.stream()
-                    .map(backup -> Wording.writer(backup)
+                    .map(backup -> DisplayFormats.writer(backup)
                             .map(name -> "'" + name + "'")
                             .orElse("a version that recorded no writer"))
                     .distinct()
@@ -89,8 +89,8 @@ final class EmptyLocationCheck {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
                     at.location() + " has no backup of writer '" + writer + "', but it has "
-                            + Wording.count(backups.size(), "backup") + " of "
-                            + Wording.names(writers, Wording.MAX_NAMES)
+                            + DisplayFormats.count(backups.size(), "backup") + " of "
+                            + DisplayFormats.names(writers, DisplayFormats.MAX_NAMES)
                             + ". Correct --writer, or replace it with an id that the command list shows."
                             + " If this node is new, give it a location of its own.");
         }
@@ -161,7 +161,7 @@ final class EmptyLocationCheck {
             throw new ToolException(
                     ExitCode.NOT_FOUND,
                     at.location() + " has no backups, but there are some below it, at "
-                            + Wording.names(below.locations(), Wording.MAX_NAMES)
+                            + DisplayFormats.names(below.locations(), DisplayFormats.MAX_NAMES)
                             + ". Give the location to which the node backs up.");
         }
     }

@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.host.DirectorySchema;
-import dev.outrigger.backup.internal.host.RestoredTree;
+import dev.outrigger.backup.internal.host.StagedTableFinisher;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import dev.outrigger.backup.internal.repository.DamagedFile;
@@ -221,10 +221,11 @@ final class Extraction implements PartReceiver, AutoCloseable {
         if (description == null) {
             return false;
         }
-        long refused = RestoredTree.complete(description, shard);
+        long refused = StagedTableFinisher.complete(description, shard);
         if (refused > 0) {
-            output.note("The file system refuses to set the modes of " + Wording.count(refused, "file") + " of table "
-                    + table.name() + ". Check who may read them, or extract to a file system with POSIX modes.");
+            output.note("The file system refuses to set the modes of " + DisplayFormats.count(refused, "file")
+                    + " of table " + table.name()
+                    + ". Check who may read them, or extract to a file system with POSIX modes.");
         }
         return refused == 0;
     }
@@ -244,8 +245,8 @@ final class Extraction implements PartReceiver, AutoCloseable {
                     .mapToLong(ManifestShard::entries)
                     .sum();
             output.fields(json -> json.field("files", files));
-            output.line("Extracted and verified " + Wording.count(files, "file") + " of "
-                    + Wording.count(wholeShards, "shard") + ":");
+            output.line("Extracted and verified " + DisplayFormats.count(files, "file") + " of "
+                    + DisplayFormats.count(wholeShards, "shard") + ":");
             tables().forEach(table -> output.line("  " + whereFilesAre(table)));
         }
     }
@@ -295,10 +296,11 @@ final class Extraction implements PartReceiver, AutoCloseable {
             return;
         }
         output.note("The extraction is incomplete: " + PathArguments.show(directory) + " has "
-                + Wording.count(wholeShards, "verified shard")
+                + DisplayFormats.count(wholeShards, "verified shard")
                 + ". Tables that lack something have " + INCOMPLETE + " in their names, or are missing: "
-                + Wording.names(
-                        tables().stream().filter(table -> !isWhole(table)).toList(), Wording.MAX_NAMES) + ".");
+                + DisplayFormats.names(
+                        tables().stream().filter(table -> !isWhole(table)).toList(), DisplayFormats.MAX_NAMES)
+                + ".");
         for (Path shard : begunShards) {
             FileTree.delete(shard);
         }

@@ -39,7 +39,7 @@ final class ListCommand extends LocationCommand {
         String state() {
             return error.isPresent()
                     ? status.replace('_', ' ')
-                    : (signature.equals(INVALID) ? "not signed with this key; " : "") + Wording.state(backup);
+                    : (signature.equals(INVALID) ? "not signed with this key; " : "") + DisplayFormats.state(backup);
         }
     }
 
@@ -60,7 +60,7 @@ final class ListCommand extends LocationCommand {
 
         output.array("backups");
         rows.forEach(row -> output.element(json -> {
-            Wording.write(json, row.backup(), row.status());
+            DisplayFormats.write(json, row.backup(), row.status());
             json.field("signature", row.signature()).field("error", row.error().orElse(null));
         }));
         if (rows.isEmpty()) {
@@ -80,7 +80,7 @@ final class ListCommand extends LocationCommand {
     }
 
     private boolean isWanted(BackupEntry backup) {
-        return writer == null || Wording.writer(backup).equals(Optional.of(writer));
+        return writer == null || DisplayFormats.writer(backup).equals(Optional.of(writer));
     }
 
     /** @param checked the backups as listed with signature checks; empty if there is no signing key */
@@ -170,7 +170,7 @@ final class ListCommand extends LocationCommand {
                     "The backups of a series share the files in pieces/. A copy of the location needs all of them.");
         }
         if (!recipients.isEmpty()) {
-            output.note("The recipients in full: " + Wording.names(recipients, Wording.MAX_NAMES) + ".");
+            output.note("The recipients in full: " + DisplayFormats.names(recipients, DisplayFormats.MAX_NAMES) + ".");
         }
     }
 
@@ -178,17 +178,17 @@ final class ListCommand extends LocationCommand {
         BackupEntry backup = row.backup();
         return List.of(
                 backup.id().clientId(),
-                backup.timestamp().map(Wording::time).orElse(Wording.NONE),
-                Wording.writer(backup).orElse(Wording.NONE),
-                backup.product().map(Product::name).orElse(Wording.NONE),
-                row.error().isPresent() ? Wording.NONE : Wording.names(backup.tables(), MAX_TABLES),
-                backup.sizeBytes().map(Wording::size).orElse(Wording.NONE),
+                backup.timestamp().map(DisplayFormats::time).orElse(DisplayFormats.NONE),
+                DisplayFormats.writer(backup).orElse(DisplayFormats.NONE),
+                backup.product().map(Product::name).orElse(DisplayFormats.NONE),
+                row.error().isPresent() ? DisplayFormats.NONE : DisplayFormats.names(backup.tables(), MAX_TABLES),
+                backup.sizeBytes().map(DisplayFormats::size).orElse(DisplayFormats.NONE),
                 backup.increment()
-                        .map(known -> Wording.size(known.addedBytes()))
-                        .orElse(Wording.NONE),
-                backup.series().map(SeriesId::value).orElse(Wording.NONE),
+                        .map(known -> DisplayFormats.size(known.addedBytes()))
+                        .orElse(DisplayFormats.NONE),
+                backup.series().map(SeriesId::value).orElse(DisplayFormats.NONE),
                 shortRecipients(backup),
-                backup.lockedUntil().map(Wording::lock).orElse(Wording.NONE),
+                backup.lockedUntil().map(DisplayFormats::lock).orElse(DisplayFormats.NONE),
                 row.state());
     }
 
@@ -196,7 +196,7 @@ final class ListCommand extends LocationCommand {
         List<String> beginnings = backup.recipients().keys().stream()
                 .map(key -> key.substring(0, RECIPIENT_CHARACTERS) + "...")
                 .toList();
-        return beginnings.isEmpty() ? Wording.NONE : Wording.names(beginnings, MAX_RECIPIENTS);
+        return beginnings.isEmpty() ? DisplayFormats.NONE : DisplayFormats.names(beginnings, MAX_RECIPIENTS);
     }
 
     private static void keepColumn(List<List<String>> table, String heading, boolean isNeeded) {
@@ -209,17 +209,17 @@ final class ListCommand extends LocationCommand {
     private void noteOthers(Output output, List<BackupEntry> all, List<Row> rows) {
         rows.stream()
                 .filter(row -> row.error().isPresent())
-                .limit(Wording.MAX_NAMES)
+                .limit(DisplayFormats.MAX_NAMES)
                 .forEach(row -> output.note(
                         row.backup().id().clientId() + ": " + row.error().orElseThrow()));
         if (rows.size() < all.size()) {
             List<String> writers = all.stream()
                     .filter(backup -> !isWanted(backup))
-                    .map(backup -> Wording.writer(backup).orElse("(unknown)"))
+                    .map(backup -> DisplayFormats.writer(backup).orElse("(unknown)"))
                     .distinct()
                     .toList();
-            output.note("Left out: " + Wording.count(all.size() - rows.size(), "backup") + " of "
-                    + Wording.names(writers, Wording.MAX_NAMES) + ".");
+            output.note("Left out: " + DisplayFormats.count(all.size() - rows.size(), "backup") + " of "
+                    + DisplayFormats.names(writers, DisplayFormats.MAX_NAMES) + ".");
         }
     }
 
@@ -234,7 +234,8 @@ final class ListCommand extends LocationCommand {
         }
         output.fields(json -> json.strings("unfinished", unfinished));
         if (!unfinished.isEmpty()) {
-            output.note("Unfinished, and so not listed: " + Wording.names(unfinished, Wording.MAX_NAMES) + ".");
+            output.note("Unfinished, and so not listed: " + DisplayFormats.names(unfinished, DisplayFormats.MAX_NAMES)
+                    + ".");
         }
     }
 
@@ -245,7 +246,7 @@ final class ListCommand extends LocationCommand {
         if (!unread.isEmpty()) {
             throw new ToolException(
                     ExitCode.STORE,
-                    "The store has not returned " + Wording.count(unread.size(), "manifest")
+                    "The store has not returned " + DisplayFormats.count(unread.size(), "manifest")
                             + ", so the list may lack the best backup. "
                             + ToolException.reword(unread.get(0)));
         }

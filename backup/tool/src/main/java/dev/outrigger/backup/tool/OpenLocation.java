@@ -114,7 +114,7 @@ final class OpenLocation {
             throw new ToolException(
                     ExitCode.KEY_MISSING,
                     "Backup " + backup.id().clientId() + " is encrypted, and " + decrypting.source() + " " + given
-                            + ". Give a file with " + Wording.privateKey(backup.recipients()) + ".");
+                            + ". Give a file with " + DisplayFormats.privateKey(backup.recipients()) + ".");
         }
     }
 

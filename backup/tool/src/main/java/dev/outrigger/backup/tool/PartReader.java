@@ -106,7 +106,7 @@ final class PartReader {
         found.forEach(finding -> report(output, finding));
         List<Finding> unread =
                 found.stream().filter(finding -> finding.failure().isPresent()).toList();
-        String ofAll = " of " + Wording.count(parts.size(), "file");
+        String ofAll = " of " + DisplayFormats.count(parts.size(), "file");
         int damaged = found.size() - unread.size();
         if (found.stream().anyMatch(finding -> finding.damage().kind() == Damage.Kind.NEWER_FORMAT)) {
             throw new ToolException(

@@ -162,7 +162,7 @@ final class RestoreChoice {
                             + offer(AlternativeBackups.find(at, history, objections, Optional.empty())));
         }
         history.gapsAfter(newest).stream()
-                .limit(Wording.MAX_NAMES)
+                .limit(DisplayFormats.MAX_NAMES)
                 .forEach(gap -> output.note("The later backup " + gap + "."));
         return Optional.of(at.backup(newest.id()));
     }
@@ -170,7 +170,8 @@ final class RestoreChoice {
     private void acceptNoBackup(WriterName writer) throws IOException {
         List<String> unfinished = EmptyLocationCheck.require(at, writer);
         if (!unfinished.isEmpty()) {
-            output.note("Unfinished, and so not restored: " + Wording.names(unfinished, Wording.MAX_NAMES) + ".");
+            output.note("Unfinished, and so not restored: " + DisplayFormats.names(unfinished, DisplayFormats.MAX_NAMES)
+                    + ".");
         }
         if (!request.ifAnyBackup()) {
             throw new ToolException(

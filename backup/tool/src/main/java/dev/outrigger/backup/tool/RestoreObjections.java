@@ -174,6 +174,6 @@ final class RestoreObjections {
     }
 
     static String tables(List<TableName> tables) {
-        return (tables.size() == 1 ? "table " : "tables ") + Wording.names(tables, Wording.MAX_NAMES);
+        return (tables.size() == 1 ? "table " : "tables ") + DisplayFormats.names(tables, DisplayFormats.MAX_NAMES);
     }
 }

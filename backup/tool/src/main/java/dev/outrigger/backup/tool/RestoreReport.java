@@ -43,7 +43,7 @@ final class RestoreReport {
                 .strings("kept_tables", names(kept))
                 .field("set_aside", aside.map(PathArguments::show).orElse(null)));
         output.line((isResumed ? "Finished the interrupted restore of" : "Restored and verified") + " backup " + backup
-                + " of " + Wording.time(restore.backupTime()) + ":");
+                + " of " + DisplayFormats.time(restore.backupTime()) + ":");
         for (TableName table : restore.tables()) {
             output.line("  " + PathArguments.show(tables.directory(table)));
         }
@@ -51,7 +51,7 @@ final class RestoreReport {
                 + ". Delete it when you no longer need it."));
         if (!kept.isEmpty()) {
             output.note("The backup lacks these tables, so they stay as they were: "
-                    + Wording.names(kept, Wording.MAX_NAMES) + ".");
+                    + DisplayFormats.names(kept, DisplayFormats.MAX_NAMES) + ".");
         }
         if (TargetDataDirectory.isRoot()) {
             output.note("The tables and " + PathArguments.show(tables.own())
@@ -64,7 +64,7 @@ final class RestoreReport {
         List<TableName> existing = tables.tables();
         output.fields(json -> json.field("result", "not_empty").strings("kept_tables", names(existing)));
         output.line("Nothing was restored, because the directory has tables: "
-                + Wording.names(existing, Wording.MAX_NAMES) + ".");
+                + DisplayFormats.names(existing, DisplayFormats.MAX_NAMES) + ".");
         if (haveNoFiles(existing)) {
             output.note("These tables have no files. If a script has created their directories, remove those, and run"
                     + " the command again before you start the node.");

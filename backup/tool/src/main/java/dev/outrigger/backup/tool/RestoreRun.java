@@ -146,7 +146,7 @@ final class RestoreRun {
 
     private void requireNoTables(List<TableName> existing) {
         if (!existing.isEmpty() && !options.replacesTables()) {
-            throw node.refusal("already has tables: " + Wording.names(existing, Wording.MAX_NAMES)
+            throw node.refusal("already has tables: " + DisplayFormats.names(existing, DisplayFormats.MAX_NAMES)
                     + ". Add --replace to replace them; the tool then moves them aside");
         }
     }
@@ -165,24 +165,24 @@ final class RestoreRun {
                 backup.origin().map(origin -> origin.writer().value()),
                 options.replacesTables(),
                 superseded.map(UnfinishedRestore::hasChangedTables).orElse(hadRecord));
-        RestoreSteps restoration = new RestoreSteps(record, tables, steps);
+        RestoreSteps restoreSteps = new RestoreSteps(record, tables, steps);
         try {
-            Map<TableName, TableDescription> descriptions = RestorableTables.describe(at, backup, output);
+            Map<TableName, TableDescription> descriptions = DirectoryBackupCheck.describe(at, backup, output);
             node.requireRestorable(record.restore().tables());
             lockUnchanged(hadRecord);
-            restoration.begin();
+            restoreSteps.begin();
             try {
-                restoration.stage(at, backup, descriptions, output, invocation);
+                restoreSteps.stage(at, backup, descriptions, output, invocation);
             } catch (IOException | RuntimeException e) {
                 if (!hadRecord) { // Otherwise the node must still wait for a restore.
-                    giveUp(restoration, e);
+                    giveUp(restoreSteps, e);
                 }
                 throw e;
             }
         } catch (ToolException e) {
             throw choice.withCandidates(backup, e);
         }
-        finish(restoration, record);
+        finish(restoreSteps, record);
         report.restored(record.restore(), false);
     }
 
@@ -204,7 +204,7 @@ final class RestoreRun {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         return new ToolRestore(
                 // The id begins with the time, because it names the directory of the replaced tables.
-                new RestoreId(Wording.time(now).replaceAll("[-:]", "") + "-" + UUID.randomUUID()),
+                new RestoreId(DisplayFormats.time(now).replaceAll("[-:]", "") + "-" + UUID.randomUUID()),
                 now,
                 source.location().toString(),
                 backup.id().value(),
@@ -222,9 +222,9 @@ final class RestoreRun {
         requireNoTables(tables.tables());
     }
 
-    private static void giveUp(RestoreSteps restoration, Exception failure) {
+    private static void giveUp(RestoreSteps restoreSteps, Exception failure) {
         try {
-            restoration.end();
+            restoreSteps.end();
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
@@ -237,7 +237,7 @@ final class RestoreRun {
         if (!unfinished.replaces()) {
             requireNoTables(createdSince(restore));
         }
-        RestoreSteps restoration = new RestoreSteps(
+        RestoreSteps restoreSteps = new RestoreSteps(
                 new UnfinishedRestore(
                         restore,
                         unfinished.writer(),
@@ -245,18 +245,18 @@ final class RestoreRun {
                         unfinished.hasChangedTables()),
                 tables,
                 steps);
-        if (restoration.needsStore()) {
-            source.open(at -> stageAgain(at, restoration, unfinished));
+        if (restoreSteps.needsStore()) {
+            source.open(at -> stageAgain(at, restoreSteps, unfinished));
         }
-        finish(restoration, unfinished);
+        finish(restoreSteps, unfinished);
         report.restored(restore, true);
     }
 
-    private void finish(RestoreSteps restoration, UnfinishedRestore record) throws IOException {
+    private void finish(RestoreSteps restoreSteps, UnfinishedRestore record) throws IOException {
         if (!record.hasChangedTables()) {
             tables.recordFiles();
         }
-        restoration.finish();
+        restoreSteps.finish();
     }
 
     /** Returns the tables that this restore has not put in place. Leaves out empty directories, which start scripts create. */
@@ -271,7 +271,7 @@ final class RestoreRun {
         return created;
     }
 
-    private void stageAgain(OpenLocation at, RestoreSteps restoration, UnfinishedRestore unfinished)
+    private void stageAgain(OpenLocation at, RestoreSteps restoreSteps, UnfinishedRestore unfinished)
             throws IOException {
         ToolRestore restore = unfinished.restore();
         BackupId id = new BackupId(restore.backup());
@@ -284,7 +284,7 @@ final class RestoreRun {
                                 + " is no longer the backup with which the restore began. Restore another backup.");
             }
             at.requireIdentity(backup);
-            restoration.stage(at, backup, RestorableTables.describe(at, backup, output), output, invocation);
+            restoreSteps.stage(at, backup, DirectoryBackupCheck.describe(at, backup, output), output, invocation);
         } catch (ToolException e) {
             if (e.code() != ExitCode.DAMAGED && e.code() != ExitCode.NOT_FOUND) {
                 throw e;

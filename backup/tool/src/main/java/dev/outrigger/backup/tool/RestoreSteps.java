@@ -97,9 +97,9 @@ final class RestoreSteps {
         if (usable < needed && volume.getTotalSpace() > 0) { // Some file systems report no sizes at all.
             throw new ToolException(
                     ExitCode.TARGET,
-                    "The restore needs " + Wording.size(needed) + ", but the volume of "
+                    "The restore needs " + DisplayFormats.size(needed) + ", but the volume of "
                             + PathArguments.show(tables.own())
-                            + " has " + Wording.size(usable) + " free. Enlarge it or free space on it."
+                            + " has " + DisplayFormats.size(usable) + " free. Enlarge it or free space on it."
                             + " The tool keeps the tables that it replaces, so they do not make room.");
         }
     }

@@ -50,25 +50,28 @@ final class ShowCommand extends LocationCommand {
 
     private static void showBackup(Output output, Manifest backup, BackupEntry entry) {
         output.fields(json -> {
-            Wording.write(json, entry, entry.status().label());
+            DisplayFormats.write(json, entry, entry.status().label());
             json.field("product_version", backup.product().version()).field("raw_bytes", backup.rawBytes());
         });
         List<List<String>> rows = new ArrayList<>(List.of(
                 List.of("Backup", backup.id().clientId()),
                 List.of("Location", entry.location()),
-                List.of("Time", Wording.time(backup.timestamp())),
-                List.of("Writer", Wording.writer(entry).orElse(Wording.NONE)),
+                List.of("Time", DisplayFormats.time(backup.timestamp())),
+                List.of("Writer", DisplayFormats.writer(entry).orElse(DisplayFormats.NONE)),
                 List.of(
                         "Product",
                         backup.product().name() + " " + backup.product().version()),
-                List.of("Tables", Wording.names(entry.tables(), Integer.MAX_VALUE)),
-                List.of("Size", Wording.size(backup.sizeBytes()) + ", uncompressed " + Wording.size(backup.rawBytes())),
-                List.of("State", Wording.state(entry))));
+                List.of("Tables", DisplayFormats.names(entry.tables(), Integer.MAX_VALUE)),
+                List.of(
+                        "Size",
+                        DisplayFormats.size(backup.sizeBytes()) + ", uncompressed "
+                                + DisplayFormats.size(backup.rawBytes())),
+                List.of("State", DisplayFormats.state(entry))));
         entry.increment().ifPresent(increment -> {
-            rows.add(List.of("Added", Wording.size(increment.addedBytes())));
+            rows.add(List.of("Added", DisplayFormats.size(increment.addedBytes())));
             rows.add(List.of("Series", increment.series().value()));
         });
-        entry.lockedUntil().ifPresent(until -> rows.add(List.of("Locked until", Wording.lock(until))));
+        entry.lockedUntil().ifPresent(until -> rows.add(List.of("Locked until", DisplayFormats.lock(until))));
         backup.recipients().keys().forEach(recipient -> rows.add(List.of("Encrypted to", recipient)));
         output.table(rows);
     }
@@ -93,8 +96,8 @@ final class ShowCommand extends LocationCommand {
                     table,
                     shard.describe(),
                     Long.toString(shard.entries()),
-                    Wording.size(shard.sizeBytes()),
-                    Wording.size(shard.rawBytes()),
+                    DisplayFormats.size(shard.sizeBytes()),
+                    DisplayFormats.size(shard.rawBytes()),
                     shard.node(),
                     shard.file().name().value()));
         }

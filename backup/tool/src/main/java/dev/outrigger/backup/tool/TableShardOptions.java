@@ -94,6 +94,6 @@ final class TableShardOptions {
         return new ToolException(
                 ExitCode.NOT_FOUND,
                 option + ": '" + typed + "' (expected: one that the backup has: "
-                        + Wording.names(known, Wording.MAX_NAMES) + ")");
+                        + DisplayFormats.names(known, DisplayFormats.MAX_NAMES) + ")");
     }
 }

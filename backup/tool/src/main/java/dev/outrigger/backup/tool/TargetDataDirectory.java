@@ -177,7 +177,7 @@ final class TargetDataDirectory implements AutoCloseable {
         if (isOneTable && !restored.equals(ONE_TABLE)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    "The backup has the tables " + Wording.names(restored, Wording.MAX_NAMES)
+                    "The backup has the tables " + DisplayFormats.names(restored, DisplayFormats.MAX_NAMES)
                             + ", but --one-table needs a backup with only the table data, as DirectoryTables.oneTable makes it."
                             + " Leave the option out if the node keeps each table in a subdirectory.");
         }

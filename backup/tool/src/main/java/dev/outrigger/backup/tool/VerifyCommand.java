@@ -35,14 +35,15 @@ final class VerifyCommand extends LocationCommand {
         reading.inParallel(PartReceiver.NONE, invocation);
         if (!unpacks) {
             output.note("Nothing was decrypted, so this does not show that the backup can be restored. For that, give "
-                    + KeyArguments.IDENTITY + " with " + Wording.privateKey(backup.recipients()) + ".");
+                    + KeyArguments.IDENTITY + " with " + DisplayFormats.privateKey(backup.recipients()) + ".");
         }
         output.note("The result is not stored, so no node and no list shows it.");
         reading.requireIntact(output);
 
         output.line("Backup " + backup.id().clientId() + (unpacks ? " is intact: " : " is stored as it was written: ")
-                + Wording.count(backup.completedTables().size(), "table")
-                + ", " + Wording.count(backup.shardCount(), "shard") + ", " + Wording.size(backup.sizeBytes())
+                + DisplayFormats.count(backup.completedTables().size(), "table")
+                + ", " + DisplayFormats.count(backup.shardCount(), "shard") + ", "
+                + DisplayFormats.size(backup.sizeBytes())
                 + (unpacks
                         ? ". Every byte was read, and all lengths and checksums are right."
                         : ". Only the lengths and hashes of the encrypted files were checked."));

@@ -155,6 +155,6 @@ class CommandLineTest extends ToolTestBase {
     @ParameterizedTest
     @CsvSource({"999, 999 B", "1000, 1.0 kB", "999950, 1.0 MB", "2147483648, 2.1 GB", "9223372036854775807, 9.2 EB"})
     void sizesHaveDecimalUnits(long bytes, String text) {
-        assertThat(Wording.size(bytes)).isEqualTo(text);
+        assertThat(DisplayFormats.size(bytes)).isEqualTo(text);
     }
 }

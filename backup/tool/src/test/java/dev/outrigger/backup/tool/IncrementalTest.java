@@ -68,8 +68,8 @@ class IncrementalTest extends ToolTestBase {
         JsonObject tuesday = listed.get(0);
         JsonObject monday = listed.get(1);
         String series = monday.string("series");
-        String size = Wording.size(tuesday.longValue("size_bytes"));
-        String added = Wording.size(tuesday.longValue("added_bytes"));
+        String size = DisplayFormats.size(tuesday.longValue("size_bytes"));
+        String added = DisplayFormats.size(tuesday.longValue("added_bytes"));
 
         assertThat(listed).hasSize(2);
         assertThat(tuesday.longValue("added_bytes")).isLessThan(tuesday.longValue("size_bytes"));

@@ -22,7 +22,7 @@ final class LeafNode {
     /** The rows of the latest value by their index, if it was a table. */
     Map<List<Leaf.Key>, LeafNode> rows = Map.of();
 
-    private @Nullable RuleCache plan;
+    private @Nullable RuleCache cache;
     private @Nullable CompositeType type;
     private List<String> index = List.of();
     private List<Item> items = List.of();
@@ -37,11 +37,11 @@ final class LeafNode {
         this.leaf = leaf;
     }
 
-    RuleCache plan(RuleSet rules) {
-        if (plan == null) {
-            plan = rules.plan(leaf);
+    RuleCache cache(RuleSet rules) {
+        if (cache == null) {
+            cache = rules.cache(leaf);
         }
-        return plan;
+        return cache;
     }
 
     /** Adds the labels of a customizer. Returns the same instance while the series and the labels are the same instances. */

@@ -68,7 +68,7 @@ final class RuleBeanReader {
     private volatile @Nullable Layout layout;
 
     /** Whether the first read is in progress and is currently matching rules, as opposed to running code of the host. */
-    private volatile boolean planning;
+    private volatile boolean fillingCaches;
 
     /** Whether the next read may well have series with other names. */
     private volatile boolean unsettled;
@@ -159,8 +159,8 @@ final class RuleBeanReader {
         return layout;
     }
 
-    boolean isPlanning() {
-        return planning;
+    boolean isFillingCaches() {
+        return fillingCaches;
     }
 
     /** Tells whether a scrape for these metric names must read the MBean. A scrape that skips it counts towards the next attribute refresh. */
@@ -180,7 +180,7 @@ final class RuleBeanReader {
 
     /** Reads the MBean. Blocks for as long as the MBean does, and never throws. */
     Reading read(MBeanServer server) {
-        planning = false;
+        fillingCaches = false;
         Recorder recorder = new Recorder();
         try {
             List<Value> values = attributes.read(server);
@@ -195,7 +195,7 @@ final class RuleBeanReader {
                 if (recorder.before == null && value.value() != null) {
                     // A value of the host's own class can hang, and the other MBeans must not wait for that.
                     Class<?> type = value.value().getClass();
-                    planning =
+                    fillingCaches =
                             Permitted.get(() -> type.getClassLoader() == null).orElse(false);
                 }
                 recorder.attribute = value.slot();
@@ -230,12 +230,12 @@ final class RuleBeanReader {
         if (type == null || observer != null || labelAttributes.contains(slot.name())) {
             return false;
         }
-        planning = layout == null;
+        fillingCaches = layout == null;
         try {
             return type.startsWith("[")
-                    || (PLAIN_NUMBERS.contains(type) && !slot.node.plan(rules).wantsNumbers());
+                    || (PLAIN_NUMBERS.contains(type) && !slot.node.cache(rules).wantsNumbers());
         } finally {
-            planning = false;
+            fillingCaches = false;
         }
     }
 
@@ -259,20 +259,20 @@ final class RuleBeanReader {
 
         @Override
         void value(LeafNode node, Object value) {
-            RuleCache plan = node.plan(rules);
-            RuleOutcome outcome = plan.apply(value);
+            RuleCache cache = node.cache(rules);
+            RuleOutcome outcome = cache.apply(value);
             if (outcome instanceof Series series && !labels.isEmpty()) {
                 outcome = node.withLabels(series, labels, rules);
             }
             if (outcome instanceof Series series) {
-                add(series, plan.number());
+                add(series, cache.number());
             } else if (outcome instanceof RuleOutcome.Lost lost) {
                 losses = losses.isEmpty() ? new ArrayList<>() : losses;
                 losses.add(new Loss(lost, node.leaf));
-            } else if (PLAIN_NUMBERS.contains(value.getClass().getName()) && !plan.wantsNumbers()) {
+            } else if (PLAIN_NUMBERS.contains(value.getClass().getName()) && !cache.wantsNumbers()) {
                 pause(node.leaf);
             }
-            varies = varies || plan.dependsOn(value);
+            varies = varies || cache.dependsOn(value);
             Rule rule = outcome.rule();
             if (rule != null) {
                 matches.accept(rule);

@@ -20,7 +20,7 @@ public final class RuleCalls extends SourceCalls<Part> {
     private final Supplier<MBeanServer> server;
     private final JmxSelection selection;
     private final Supplier<RuleSet> rules;
-    private final RuleExplanations explanations;
+    private final RuleExplanationCalls explanations;
 
     /** Written by the first call, of which only one runs at a time. */
     private volatile @Nullable RuleScrapeCache current;
@@ -32,7 +32,7 @@ public final class RuleCalls extends SourceCalls<Part> {
         this.server = server;
         this.selection = selection;
         this.rules = rules;
-        this.explanations = new RuleExplanations(server, selection, rules, this::scrapesWith);
+        this.explanations = new RuleExplanationCalls(server, selection, rules, this::scrapesWith);
     }
 
     /** Returns this object as its supertype, so that the JVM need not load this class for a source without rules. */

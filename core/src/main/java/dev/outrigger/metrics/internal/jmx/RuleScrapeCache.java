@@ -33,13 +33,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RuleScrapeCache {
 
-    private static final String UNPLANNED = "The scrape ended before the rules were applied to all new MBeans, so their"
+    private static final String UNCACHED = "The scrape ended before the rules were applied to all new MBeans, so their"
             + " series are missing. The work goes on, and a later scrape has them.";
     private static final String UNREAD =
             "The scrape ended before all MBeans were read. Serve fewer metrics, or raise scrape_timeout.";
 
     /** An MBean counts as hung if its first read is still matching rules after this time, for example because patterns backtrack. */
-    private static final Duration MAX_PLANNING = Duration.ofSeconds(30);
+    private static final Duration MAX_FIRST_MATCHING = Duration.ofSeconds(30);
 
     /** A shorter read does not count as hung, since some MBean is always being read when a scrape runs out of time. */
     private static final Duration MIN_HANG = Duration.ofMillis(50);
@@ -71,7 +71,7 @@ final class RuleScrapeCache {
 
     private record Read(int position, Reading reading) implements Part {}
 
-    private record Late(long arrival, boolean unplanned) implements Part {}
+    private record Late(long arrival, boolean uncached) implements Part {}
 
     RuleScrapeCache(RuleSet rules, JmxSelection selection) {
         this.rules = rules;
@@ -130,25 +130,25 @@ final class RuleScrapeCache {
     /** Returns the families of a scrape. Runs no code of the host. For any thread. */
     List<CollectionResult> end(Start start, List<Part> parts) {
         @Nullable Reading[] byPosition = new Reading[start.beans.size()];
-        long firstUnplanned = Long.MAX_VALUE;
+        long firstUncached = Long.MAX_VALUE;
         boolean complete = true;
         for (Part part : parts) {
             if (part instanceof Read read) {
                 byPosition[read.position] = read.reading;
             } else if (part instanceof Late late) {
                 complete = false;
-                firstUnplanned = late.unplanned ? Math.min(firstUnplanned, late.arrival) : firstUnplanned;
+                firstUncached = late.uncached ? Math.min(firstUncached, late.arrival) : firstUncached;
             }
         }
         List<Layout> layouts = new ArrayList<>(start.beans.size());
         List<@Nullable Reading> readings = new ArrayList<>(start.beans.size());
         int position = 0;
-        int planned = 0;
+        int cached = 0;
         for (Tracked tracked : start.beans) {
             Reading reading = byPosition[position++];
             Layout layout = reading == null ? tracked.bean.layout() : reading.layout;
-            planned += layout == null ? 0 : 1;
-            if (layout != null && tracked.admit(firstUnplanned)) {
+            cached += layout == null ? 0 : 1;
+            if (layout != null && tracked.admit(firstUncached)) {
                 layouts.add(layout);
                 readings.add(reading);
             }
@@ -158,11 +158,12 @@ final class RuleScrapeCache {
             collected = families.fill(layouts, readings);
         }
         if (!complete) {
-            boolean planning = firstUnplanned != Long.MAX_VALUE;
+            boolean fillingCaches = firstUncached != Long.MAX_VALUE;
             collected.add(new FailedFamily(
-                    planning ? "new MBeans" : "remaining MBeans", new SampleLoss(planning ? UNPLANNED : UNREAD)));
+                    fillingCaches ? "new MBeans" : "remaining MBeans",
+                    new SampleLoss(fillingCaches ? UNCACHED : UNREAD)));
         }
-        collected.addAll(ScrapeStatus.of(planned, System.nanoTime() - start.nanos, !complete));
+        collected.addAll(ScrapeStatus.of(cached, System.nanoTime() - start.nanos, !complete));
         return collected;
     }
 
@@ -221,8 +222,8 @@ final class RuleScrapeCache {
         }
 
         /** Returns whether the MBean is served. That begins with the first scrape in which no MBean as old or older awaits its first read. */
-        private boolean admit(long firstUnplanned) {
-            if (!served && arrival < firstUnplanned) {
+        private boolean admit(long firstUncached) {
+            if (!served && arrival < firstUncached) {
                 served = true;
             }
             return served;
@@ -278,7 +279,8 @@ final class RuleScrapeCache {
 
         @Override
         public Optional<Part> ifLate(@Nullable Duration running) {
-            boolean hangs = running != null && running.compareTo(bean.isPlanning() ? MAX_PLANNING : MIN_HANG) > 0;
+            boolean hangs =
+                    running != null && running.compareTo(bean.isFillingCaches() ? MAX_FIRST_MATCHING : MIN_HANG) > 0;
             return hangs ? Optional.empty() : Optional.of(new Late(tracked.arrival, bean.layout() == null));
         }
 

@@ -29,8 +29,8 @@ final class ScrapeStatus {
         return Stream.of(CACHED, DURATION, ERROR).anyMatch(each -> each.name().equals(name));
     }
 
-    static List<Family> of(int plannedBeans, long nanos, boolean failed) {
-        return List.of(family(CACHED, plannedBeans), family(DURATION, nanos / NANOS), family(ERROR, failed ? 1 : 0));
+    static List<Family> of(int cachedBeans, long nanos, boolean failed) {
+        return List.of(family(CACHED, cachedBeans), family(DURATION, nanos / NANOS), family(ERROR, failed ? 1 : 0));
     }
 
     private static Metadata gauge(String name, String help) {

@@ -43,12 +43,12 @@ final class LabelList {
         return fault;
     }
 
-    FixedLabels encode(@Nullable Interner pool) {
-        if (pool == null) {
+    FixedLabels encode(@Nullable Interner interner) {
+        if (interner == null) {
             return FixedLabels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
         }
-        List<String> names = pool.share(List.copyOf(labels.keySet()));
-        return pool.share(
-                FixedLabels.of(names, labels.values().stream().map(pool::share).toList()));
+        List<String> names = interner.share(List.copyOf(labels.keySet()));
+        return interner.share(FixedLabels.of(
+                names, labels.values().stream().map(interner::share).toList()));
     }
 }

@@ -92,10 +92,10 @@ final class Match {
             return new Result(new RuleOutcome.Dropped(rule, "the value is text, and the rule sets no value"));
         }
         // A string can be long, and the interner would keep its parts after the MBean is gone.
-        return new Result(series(rules.naming(), value instanceof String ? null : rules.pool), number);
+        return new Result(series(rules.naming(), value instanceof String ? null : rules.interner), number);
     }
 
-    private RuleOutcome series(ExporterNaming naming, @Nullable Interner pool) {
+    private RuleOutcome series(ExporterNaming naming, @Nullable Interner interner) {
         String name = naming.metric(rule.name == null ? defaultName() : expand(rule.name));
         if (name.isEmpty() && (rule.name == null || rule.name.fault == null)) {
             return new RuleOutcome.Dropped(rule, "the name is empty");
@@ -115,10 +115,10 @@ final class Match {
         return new Series(
                 rule,
                 texts.leaf,
-                share(naming.family(name), pool),
+                share(naming.family(name), interner),
                 naming.type(name, rule.fields.type()),
-                labels.encode(pool),
-                rule.help == null ? null : share(expand(rule.help), pool),
+                labels.encode(interner),
+                rule.help == null ? null : share(expand(rule.help), interner),
                 colon < 0 ? null : value.substring(0, colon));
     }
 
@@ -148,7 +148,7 @@ final class Match {
         return labels;
     }
 
-    private static String share(String text, @Nullable Interner pool) {
-        return pool == null ? text : pool.share(text);
+    private static String share(String text, @Nullable Interner interner) {
+        return interner == null ? text : interner.share(text);
     }
 }

@@ -2,7 +2,7 @@ package dev.outrigger.metrics.internal.rules;
 
 import java.util.regex.Pattern;
 
-/** The format in which Java prints numbers. A number in this format is called plain. A {@link NumberDecision} holds for all plain numbers. */
+/** The format in which Java prints numbers. A number in this format is called plain. A {@link OutcomeForNumbers} holds for all plain numbers. */
 final class NumberText {
 
     /** Every character that such a text can have. */

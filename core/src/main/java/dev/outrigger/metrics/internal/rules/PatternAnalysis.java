@@ -61,12 +61,12 @@ final class PatternAnalysis {
         }
     }
 
-    private Verdict verdict(PatternNode pattern, PatternScan walk) {
+    private Verdict verdict(PatternNode pattern, PatternScan scan) {
         // The pattern must cover all line breaks, since the ".*" on its two sides do not.
-        int latestStart = walk.inNumber;
+        int latestStart = scan.inNumber;
         int earliestEnd = 0;
-        for (int i = 0; i < walk.end; i++) {
-            if (isLineBreak(walk.text.charAt(i))) {
+        for (int i = 0; i < scan.end; i++) {
+            if (isLineBreak(scan.text.charAt(i))) {
                 latestStart = Math.min(latestStart, i);
                 earliestEnd = i + 1;
             }
@@ -74,13 +74,13 @@ final class PatternAnalysis {
         if (matchesAtEnd && earliestEnd == 0) {
             return Verdict.SAME;
         }
-        BitSet starts = walk.newPositions();
+        BitSet starts = scan.newPositions();
         starts.set(0, latestStart + 1);
-        BitSet ends = pattern.after(starts, walk);
+        BitSet ends = pattern.after(starts, scan);
         if (ends.nextSetBit(earliestEnd) < 0) {
             return Verdict.NEVER;
         }
-        return ends.get(walk.inNumber) || walk.peeked || keepsStaleGroups ? Verdict.DEPENDS : Verdict.SAME;
+        return ends.get(scan.inNumber) || scan.peeked || keepsStaleGroups ? Verdict.DEPENDS : Verdict.SAME;
     }
 
     private static boolean isLineBreak(char c) {

@@ -8,7 +8,7 @@ import java.util.List;
 sealed interface PatternNode {
 
     /** Returns the positions at which this part can end if it begins at one of the given ones. Changes neither set. */
-    BitSet after(BitSet from, PatternScan walk);
+    BitSet after(BitSet from, PatternScan scan);
 
     /** Returns the variant of this node for the end of a pattern, where nothing follows that could make it backtrack. */
     default PatternNode asLast() {
@@ -19,17 +19,17 @@ sealed interface PatternNode {
     record Literal(String text) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
-            BitSet to = walk.newPositions();
+        public BitSet after(BitSet from, PatternScan scan) {
+            BitSet to = scan.newPositions();
             int ending = NumberText.startOfEnding(text);
             for (int p = from.nextSetBit(0); p >= 0; p = from.nextSetBit(p + 1)) {
-                int known = Math.max(0, walk.end - p);
+                int known = Math.max(0, scan.end - p);
                 if (known >= text.length()) {
-                    if (walk.text.startsWith(text, p)) {
+                    if (scan.text.startsWith(text, p)) {
                         to.set(p + text.length());
                     }
-                } else if (known >= ending && (known == 0 || walk.text.regionMatches(p, text, 0, known))) {
-                    to.set(walk.inNumber);
+                } else if (known >= ending && (known == 0 || scan.text.regionMatches(p, text, 0, known))) {
+                    to.set(scan.inNumber);
                 }
             }
             return to;
@@ -49,15 +49,15 @@ sealed interface PatternNode {
         }
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
-            BitSet to = walk.newPositions();
+        public BitSet after(BitSet from, PatternScan scan) {
+            BitSet to = scan.newPositions();
             for (int p = from.nextSetBit(0); p >= 0; p = from.nextSetBit(p + 1)) {
-                if (p >= walk.end) {
+                if (p >= scan.end) {
                     if (hasSomeOfNumbers) {
-                        to.set(walk.inNumber);
+                        to.set(scan.inNumber);
                     }
-                } else if (has(walk.text.charAt(p))) {
-                    to.set(p + 1, p + 1 + Character.charCount(walk.text.codePointAt(p)));
+                } else if (has(scan.text.charAt(p))) {
+                    to.set(p + 1, p + 1 + Character.charCount(scan.text.codePointAt(p)));
                 }
             }
             return to;
@@ -76,22 +76,22 @@ sealed interface PatternNode {
     record Run(OneOf member, boolean takesAll, boolean last) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
-            BitSet to = walk.newPositions();
+        public BitSet after(BitSet from, PatternScan scan) {
+            BitSet to = scan.newPositions();
             int p = from.nextSetBit(0);
-            while (p >= 0 && p <= walk.end) {
+            while (p >= 0 && p <= scan.end) {
                 int stop = p;
-                while (stop < walk.end && member.has(walk.text.charAt(stop))) {
+                while (stop < scan.end && member.has(scan.text.charAt(stop))) {
                     stop++;
                 }
                 to.set(p + 1, stop + 1);
-                if (stop == walk.end && member.hasSomeOfNumbers()) {
-                    to.set(last && takesAll && member.hasAllOfNumbers() ? walk.afterNumber : walk.inNumber);
+                if (stop == scan.end && member.hasSomeOfNumbers()) {
+                    to.set(last && takesAll && member.hasAllOfNumbers() ? scan.afterNumber : scan.inNumber);
                 }
                 p = from.nextSetBit(stop + 1);
             }
-            if (from.get(walk.inNumber) && member.hasSomeOfNumbers()) {
-                to.set(walk.inNumber);
+            if (from.get(scan.inNumber) && member.hasSomeOfNumbers()) {
+                to.set(scan.inNumber);
             }
             return to;
         }
@@ -106,12 +106,12 @@ sealed interface PatternNode {
     record Loop(PatternNode body) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
-            BitSet to = walk.newPositions();
+        public BitSet after(BitSet from, PatternScan scan) {
+            BitSet to = scan.newPositions();
             BitSet fresh = from;
             while (!fresh.isEmpty()) {
-                BitSet next = walk.newPositions();
-                next.or(body.after(fresh, walk));
+                BitSet next = scan.newPositions();
+                next.or(body.after(fresh, scan));
                 next.andNot(to);
                 to.or(next);
                 fresh = next;
@@ -123,10 +123,10 @@ sealed interface PatternNode {
     record Sequence(List<PatternNode> parts) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
+        public BitSet after(BitSet from, PatternScan scan) {
             BitSet to = from;
             for (int i = 0; i < parts.size() && !to.isEmpty(); i++) {
-                to = parts.get(i).after(to, walk);
+                to = parts.get(i).after(to, scan);
             }
             return to;
         }
@@ -145,9 +145,9 @@ sealed interface PatternNode {
     record Choice(List<PatternNode> branches) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
-            BitSet to = walk.newPositions();
-            branches.forEach(branch -> to.or(branch.after(from, walk)));
+        public BitSet after(BitSet from, PatternScan scan) {
+            BitSet to = scan.newPositions();
+            branches.forEach(branch -> to.or(branch.after(from, scan)));
             return to;
         }
 
@@ -161,7 +161,7 @@ sealed interface PatternNode {
     record Start() implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
+        public BitSet after(BitSet from, PatternScan scan) {
             return from.get(0, 1);
         }
     }
@@ -170,9 +170,9 @@ sealed interface PatternNode {
     record Peek(PatternNode body) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
-            if (body.after(from.get(0, walk.inNumber), walk).get(walk.inNumber)) {
-                walk.peeked = true;
+        public BitSet after(BitSet from, PatternScan scan) {
+            if (body.after(from.get(0, scan.inNumber), scan).get(scan.inNumber)) {
+                scan.peeked = true;
             }
             return from;
         }
@@ -185,7 +185,7 @@ sealed interface PatternNode {
     record Condition() implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan walk) {
+        public BitSet after(BitSet from, PatternScan scan) {
             return from;
         }
     }

@@ -57,13 +57,13 @@ final class PatternParser {
 
     static PatternAnalysis parse(String pattern) {
         try {
-            return new PatternParser(pattern).outline();
+            return new PatternParser(pattern).analysis();
         } catch (UnknownSyntaxException | RuntimeException e) { // Java's matcher can throw on a class that it accepts.
             return PatternAnalysis.UNKNOWN;
         }
     }
 
-    private PatternAnalysis outline() throws UnknownSyntaxException {
+    private PatternAnalysis analysis() throws UnknownSyntaxException {
         require(source.chars().noneMatch(c -> Character.isSurrogate((char) c)));
         PatternNode root = choice();
         require(position == source.length());

@@ -32,7 +32,7 @@ public final class Rule {
 
     final Fields fields;
     final Pattern pattern;
-    final PatternAnalysis outline;
+    final PatternAnalysis analysis;
     final @Nullable ReplacementTemplate name;
     final @Nullable ReplacementTemplate help;
     final @Nullable ReplacementTemplate value;
@@ -47,7 +47,7 @@ public final class Rule {
         this.index = index;
         this.fields = fields;
         this.pattern = fields.pattern == null ? EVERYTHING : compile(fields.pattern);
-        this.outline = PatternParser.parse(fields.pattern == null ? "^(?s).*" : fields.pattern);
+        this.analysis = PatternParser.parse(fields.pattern == null ? "^(?s).*" : fields.pattern);
         Matcher groups = emptyMatch(pattern);
         this.name = fields.name == null ? null : ReplacementTemplate.parse(fields.name, groups);
         this.help = fields.help == null ? null : ReplacementTemplate.parse(fields.help, groups);

@@ -12,7 +12,7 @@ public final class RuleCache {
     private final RuleSet rules;
     private final Leaf leaf;
 
-    private @Nullable NumberDecision forNumbers;
+    private @Nullable OutcomeForNumbers forNumbers;
 
     /** The value that has given {@link #last} and {@link #number}, if it is immutable and had to be matched. */
     private @Nullable Object lastValue;
@@ -35,7 +35,8 @@ public final class RuleCache {
      * leaf, so that an attribute of such a type need not be read.
      */
     public boolean wantsNumbers() {
-        return !(forNumbers() instanceof NumberDecision.Fixed fixed && fixed.outcome() instanceof RuleOutcome.Dropped);
+        return !(forNumbers() instanceof OutcomeForNumbers.Fixed fixed
+                && fixed.outcome() instanceof RuleOutcome.Dropped);
     }
 
     /**
@@ -45,14 +46,14 @@ public final class RuleCache {
      * @param value a {@code Number}, {@code Boolean} or {@code String}. The caller converts dates and enums
      */
     public RuleOutcome apply(Object value) {
-        NumberDecision decision = value instanceof Number given && NumberText.isPlain(given) ? forNumbers() : null;
-        if (decision instanceof NumberDecision.Fixed fixed) {
+        OutcomeForNumbers decision = value instanceof Number given && NumberText.isPlain(given) ? forNumbers() : null;
+        if (decision instanceof OutcomeForNumbers.Fixed fixed) {
             number = fixed.number((Number) value);
             lastValue = null;
             pause = 0;
             last = fixed.outcome();
         } else if (lastValue == null || !lastValue.equals(value)) {
-            update(decision instanceof NumberDecision.Open open ? open.candidates() : rules.rules(), value);
+            update(decision instanceof OutcomeForNumbers.Open open ? open.candidates() : rules.rules(), value);
         }
         return last;
     }
@@ -65,14 +66,14 @@ public final class RuleCache {
     /** Returns false if all values of the same class as this value give the same series, or if none of them gives a series. */
     public boolean dependsOn(Object value) {
         if (value instanceof Number given && NumberText.isPlain(given)) {
-            return forNumbers() instanceof NumberDecision.Open;
+            return forNumbers() instanceof OutcomeForNumbers.Open;
         }
         return !(value instanceof String) || rules.setsValues();
     }
 
-    NumberDecision forNumbers() {
+    OutcomeForNumbers forNumbers() {
         if (forNumbers == null) {
-            forNumbers = NumberDecision.of(rules, leaf);
+            forNumbers = OutcomeForNumbers.of(rules, leaf);
         }
         return forNumbers;
     }
@@ -100,7 +101,7 @@ public final class RuleCache {
 
     private Match.Result match(List<Rule> candidates, MatchInputs texts, Object value) {
         for (Rule rule : candidates) {
-            if (rule.outline.verdict(texts.whole(rule)) == PatternAnalysis.Verdict.NEVER) {
+            if (rule.analysis.verdict(texts.whole(rule)) == PatternAnalysis.Verdict.NEVER) {
                 continue;
             }
             try {
@@ -126,6 +127,6 @@ public final class RuleCache {
                 || rules.rules().stream()
                         .skip(first)
                         .anyMatch(rule -> rule.value != null
-                                && rule.outline.verdict(texts.whole(rule)) != PatternAnalysis.Verdict.NEVER);
+                                && rule.analysis.verdict(texts.whole(rule)) != PatternAnalysis.Verdict.NEVER);
     }
 }

@@ -10,7 +10,7 @@ import javax.management.ObjectName;
 /** All rules and options of a source. Thread-safe. */
 public final class RuleSet {
 
-    final Interner pool = new Interner();
+    final Interner interner = new Interner();
 
     private final List<Rule> rules;
     private final boolean setsValues;
@@ -52,7 +52,7 @@ public final class RuleSet {
     }
 
     /** Returns a new cache for a leaf. It matches the rules at its first use. */
-    public RuleCache plan(Leaf leaf) {
+    public RuleCache cache(Leaf leaf) {
         return new RuleCache(this, leaf);
     }
 

@@ -24,10 +24,10 @@ final class Leaves {
     }
 
     /** Returns the line of the sample, or {@code dropped} or {@code lost}. */
-    static String sample(RuleCache plan, Object value) {
-        RuleOutcome outcome = plan.apply(value);
+    static String sample(RuleCache cache, Object value) {
+        RuleOutcome outcome = cache.apply(value);
         if (outcome instanceof Series series) {
-            return series.name() + series.labels() + " " + plan.number();
+            return series.name() + series.labels() + " " + cache.number();
         }
         return outcome instanceof RuleOutcome.Lost ? "lost" : "dropped";
     }

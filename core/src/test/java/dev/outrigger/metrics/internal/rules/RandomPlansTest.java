@@ -170,12 +170,12 @@ class RandomPlansTest {
             RuleSet rules = RuleSets.of(
                     random.ints(1 + random.nextInt(2)).mapToObj(n -> rule()).toArray(JmxRule.Builder[]::new));
             Leaf leaf = new Leaf(any(WORDS), List.of(new Leaf.Key("k", any(WORDS))), List.of(), any(WORDS), null);
-            RuleCache plan = rules.plan(leaf);
+            RuleCache cache = rules.cache(leaf);
             for (Object value : VALUES) {
-                compare(rules, plan, value);
+                compare(rules, cache, value);
             }
             kinds.merge(
-                    plan.wantsNumbers() ? plan.forNumbers().getClass().getSimpleName() : "Dropped", 1, Integer::sum);
+                    cache.wantsNumbers() ? cache.forNumbers().getClass().getSimpleName() : "Dropped", 1, Integer::sum);
         }
 
         assertThat(kinds)
@@ -183,27 +183,27 @@ class RandomPlansTest {
                 .allSatisfy((kind, count) -> assertThat(count).as(kind).isGreaterThan(plans / 20));
     }
 
-    private static void compare(RuleSet rules, RuleCache plan, Object value) {
-        RuleOutcome outcome = plan.apply(value);
+    private static void compare(RuleSet rules, RuleCache cache, Object value) {
+        RuleOutcome outcome = cache.apply(value);
         if (outcome.toString().contains("backtracks") || outcome.toString().contains("too costly")) {
             // The naive match might never end.
             return;
         }
         String actual = outcome.rule() + " "
                 + (outcome instanceof Series series
-                        ? series.help() + " " + plan.number()
+                        ? series.help() + " " + cache.number()
                         : outcome.getClass().getSimpleName());
         String expected;
         try {
-            expected = naive(rules, plan.leaf(), value);
+            expected = naive(rules, cache.leaf(), value);
         } catch (MatchBudget.ExceededException e) {
             return; // The plan has seen without backtracking that the pattern cannot match.
         }
         if (!actual.equals(expected)
-                || (value instanceof Number && !plan.wantsNumbers() && outcome instanceof Series)) {
+                || (value instanceof Number && !cache.wantsNumbers() && outcome instanceof Series)) {
             throw new AssertionError("The rules "
                     + rules.rules().stream().map(Rule::fields).toList() + " gave '" + actual + "' instead of '"
-                    + expected + "' for " + plan.leaf().text(false) + ": " + value);
+                    + expected + "' for " + cache.leaf().text(false) + ": " + value);
         }
     }
 

@@ -46,30 +46,30 @@ class RuleCacheTest {
                 "\\Qshop<type=\\E\\p{Alpha}+"
             })
     void usualPatternsGiveAFixedSeries(String pattern) {
-        RuleCache plan = plan(rule(pattern, "x"));
+        RuleCache cache = cache(rule(pattern, "x"));
 
-        assertThat(plan.forNumbers()).isInstanceOf(NumberDecision.Fixed.class);
-        assertThat(sample(plan, -1.5e-10)).isEqualTo("x{} -1.5E-10");
+        assertThat(cache.forNumbers()).isInstanceOf(OutcomeForNumbers.Fixed.class);
+        assertThat(sample(cache, -1.5e-10)).isEqualTo("x{} -1.5E-10");
     }
 
     @Test
     void aNumberThatNoRuleCanMatchIsNotWanted() {
-        assertThat(plan(rule("<>(\\d+)thPercentile", "x"), rule("Value: (\\d+)", "x"))
+        assertThat(cache(rule("<>(\\d+)thPercentile", "x"), rule("Value: (\\d+)", "x"))
                         .wantsNumbers())
                 .isFalse();
-        assertThat(plan(rule("name=(.+), type=(.+)><>Count: (\\d+)", "x")).wantsNumbers())
+        assertThat(cache(rule("name=(.+), type=(.+)><>Count: (\\d+)", "x")).wantsNumbers())
                 .isFalse();
-        assertThat(plan(rule("Count: (true|false)", "x")).wantsNumbers()).isFalse();
-        assertThat(plan(rule("Count", ""), JmxRule.builder()).wantsNumbers()).isFalse();
-        assertThat(plan(rule("Count: 42", "x")).wantsNumbers()).isTrue();
-        assertThat(plan(rule("Count", "$1")).wantsNumbers())
+        assertThat(cache(rule("Count: (true|false)", "x")).wantsNumbers()).isFalse();
+        assertThat(cache(rule("Count", ""), JmxRule.builder()).wantsNumbers()).isFalse();
+        assertThat(cache(rule("Count: 42", "x")).wantsNumbers()).isTrue();
+        assertThat(cache(rule("Count", "$1")).wantsNumbers())
                 .as("a loss is counted")
                 .isTrue();
     }
 
     @Test
     void aRuleThatDependsOnTheValueGivesTheRightSeries() {
-        RuleCache plan = plan(
+        RuleCache cache = cache(
                 rule("Count: 42$", "answer"),
                 rule("Count(?=: -)", "negative"),
                 rule("Count: (?!\\d)", "special"),
@@ -77,7 +77,7 @@ class RuleCacheTest {
                 rule("Count", "other"));
 
         assertThat(List.<Number>of(7, 42, -1, Double.NaN, 2.5, 420, 42))
-                .map(value -> sample(plan, value))
+                .map(value -> sample(cache, value))
                 .containsExactly(
                         "other{} 7.0",
                         "answer{} 42.0",
@@ -90,27 +90,27 @@ class RuleCacheTest {
 
     @Test
     void aLookaheadWithinALookaheadSeesTheValue() {
-        RuleCache plan = plan(rule(": (?=(?!-))", "x"));
+        RuleCache cache = cache(rule(": (?=(?!-))", "x"));
 
-        assertThat(sample(plan, 1)).isEqualTo("x{} 1.0");
-        assertThat(sample(plan, -1)).isEqualTo("dropped");
+        assertThat(sample(cache, 1)).isEqualTo("x{} 1.0");
+        assertThat(sample(cache, -1)).isEqualTo("dropped");
     }
 
     @Test
     void aGreedyGroupTakesTheValueIntoALabel() {
-        RuleCache plan = plan(rule("<>(.+)", "x").label("a", "$1"));
+        RuleCache cache = cache(rule("<>(.+)", "x").label("a", "$1"));
 
-        assertThat(sample(plan, 1)).isEqualTo("x{a=\"Count: 1\"} 1.0");
-        assertThat(sample(plan, 2)).isEqualTo("x{a=\"Count: 2\"} 2.0");
+        assertThat(sample(cache, 1)).isEqualTo("x{a=\"Count: 1\"} 1.0");
+        assertThat(sample(cache, 2)).isEqualTo("x{a=\"Count: 2\"} 2.0");
     }
 
     @Test
     void aValueThatIsTheWholeNumberOrAConstantNeedsNoMatch() {
-        RuleCache whole = plan(rule("<>(.+):(.*)", "$1").value("$2").valueFactor(2));
-        RuleCache constant = plan(rule("<>(.+): (.*)", "$1").value("7"));
-        RuleCache longer = plan(rule("<>(.+): (.*)", "$1").value("$2e3"));
+        RuleCache whole = cache(rule("<>(.+):(.*)", "$1").value("$2").valueFactor(2));
+        RuleCache constant = cache(rule("<>(.+): (.*)", "$1").value("7"));
+        RuleCache longer = cache(rule("<>(.+): (.*)", "$1").value("$2e3"));
 
-        assertThat(List.of(whole, constant)).allMatch(plan -> plan.forNumbers() instanceof NumberDecision.Fixed);
+        assertThat(List.of(whole, constant)).allMatch(cache -> cache.forNumbers() instanceof OutcomeForNumbers.Fixed);
         assertThat(sample(whole, new BigDecimal("1E+3"))).isEqualTo("Count{} 2000.0");
         assertThat(sample(constant, 3)).isEqualTo("Count{} 7.0");
         assertThat(sample(longer, 3)).isEqualTo("Count{} 3000.0");
@@ -118,25 +118,25 @@ class RuleCacheTest {
 
     @Test
     void theSeriesIsTheSameInstanceWhileItDoesNotChange() {
-        RuleCache plan = plan(rule("Count: \\d+", "x"));
+        RuleCache cache = cache(rule("Count: \\d+", "x"));
 
-        assertThat(plan.apply(1)).isInstanceOf(Series.class).isSameAs(plan.apply(2));
-        assertThat(plan.number()).isEqualTo(2);
+        assertThat(cache.apply(1)).isInstanceOf(Series.class).isSameAs(cache.apply(2));
+        assertThat(cache.number()).isEqualTo(2);
     }
 
     @Test
     void aMutableNumberIsReadAgain() {
-        RuleCache plan = plan(rule("Count: (\\d)", "x$1"));
+        RuleCache cache = cache(rule("Count: (\\d)", "x$1"));
         AtomicLong number = new AtomicLong(1);
-        plan.apply(number);
+        cache.apply(number);
         number.set(2);
 
-        assertThat(sample(plan, number)).isEqualTo("x2{} 2.0");
+        assertThat(sample(cache, number)).isEqualTo("x2{} 2.0");
     }
 
     @Test
     void aNumberWithATextOfItsOwnIsMatchedAsThatText() {
-        RuleCache plan = plan(rule("Count: 1 kg", "weight"), rule("Count", "other"));
+        RuleCache cache = cache(rule("Count: 1 kg", "weight"), rule("Count", "other"));
         Number weight = new AtomicLong(1) {
             private static final long serialVersionUID = 1;
 
@@ -146,14 +146,14 @@ class RuleCacheTest {
             }
         };
 
-        assertThat(sample(plan, 1)).isEqualTo("other{} 1.0");
-        assertThat(sample(plan, weight)).isEqualTo("weight{} 1.0");
+        assertThat(sample(cache, 1)).isEqualTo("other{} 1.0");
+        assertThat(sample(cache, weight)).isEqualTo("weight{} 1.0");
     }
 
     @Test
     void aFixedNumberAndAnUnchangedStringAllocateNothing() {
-        RuleCache numbers = plan(rule("Count", "x"));
-        RuleCache strings = plan(rule("Count: (.+)", "x").label("state", "$1").value("1"));
+        RuleCache numbers = cache(rule("Count", "x"));
+        RuleCache strings = cache(rule("Count: (.+)", "x").label("state", "$1").value("1"));
         Long[] values = {1000L, 2000L};
         numbers.apply(0);
         strings.apply("up");
@@ -171,11 +171,11 @@ class RuleCacheTest {
     @Test
     void plansShareTheirNamesAndLabels() {
         RuleSet rules = RuleSets.of(rule("name=(.+)><>(\\w+)", "x_$2").label("name", "$1"));
-        Series first = (Series) rules.plan(leaf("a:name=1", "Count")).apply(1);
+        Series first = (Series) rules.cache(leaf("a:name=1", "Count")).apply(1);
 
-        assertThat(((Series) rules.plan(leaf("a:name=1", "Max")).apply(1)).labels())
+        assertThat(((Series) rules.cache(leaf("a:name=1", "Max")).apply(1)).labels())
                 .isSameAs(first.labels());
-        assertThat(((Series) rules.plan(leaf("a:name=2", "Count")).apply(1)).name())
+        assertThat(((Series) rules.cache(leaf("a:name=2", "Count")).apply(1)).name())
                 .isSameAs(first.name());
     }
 
@@ -198,31 +198,31 @@ class RuleCacheTest {
 
     @Test
     void aPatternThatBacktracksLosesOnlyThatValue() {
-        RuleCache plan =
-                plan(rule(BACKTRACKING, "x").value("1"), rule("Count", "y").value("2"));
+        RuleCache cache =
+                cache(rule(BACKTRACKING, "x").value("1"), rule("Count", "y").value("2"));
 
-        assertThat(((RuleOutcome.Lost) plan.apply(LONG_TEXT)).cause()).contains("backtracks");
-        assertThat(sample(plan, "short")).isEqualTo("y{} 2.0");
+        assertThat(((RuleOutcome.Lost) cache.apply(LONG_TEXT)).cause()).contains("backtracks");
+        assertThat(sample(cache, "short")).isEqualTo("y{} 2.0");
     }
 
     @Test
     void aTextThatWasTooCostlyIsTriedAgainOnlyAfterFifteenChanges() {
-        RuleCache plan =
-                plan(rule(BACKTRACKING, "x").value("1"), rule("Count", "y").value("2"));
-        plan.apply(LONG_TEXT);
+        RuleCache cache =
+                cache(rule(BACKTRACKING, "x").value("1"), rule("Count", "y").value("2"));
+        cache.apply(LONG_TEXT);
 
         for (int i = 0; i < 15; i++) {
-            assertThat(sample(plan, "b".repeat(200) + i)).isEqualTo("lost");
+            assertThat(sample(cache, "b".repeat(200) + i)).isEqualTo("lost");
         }
-        assertThat(sample(plan, "b".repeat(200))).isEqualTo("y{} 2.0");
+        assertThat(sample(cache, "b".repeat(200))).isEqualTo("y{} 2.0");
     }
 
     @Test
     void aPatternThatBacktracksOnTheNameOfAnMBeanIsTriedOnce() {
-        RuleCache plan = RuleSets.of(rule("(?:.*a){12}(?<!a)!", "x")).plan(leaf("shop:name=" + LONG_TEXT, "Count"));
+        RuleCache cache = RuleSets.of(rule("(?:.*a){12}(?<!a)!", "x")).cache(leaf("shop:name=" + LONG_TEXT, "Count"));
 
-        assertThat(plan.forNumbers()).isInstanceOf(NumberDecision.Fixed.class);
-        assertThat(sample(plan, 1)).isEqualTo("lost");
+        assertThat(cache.forNumbers()).isInstanceOf(OutcomeForNumbers.Fixed.class);
+        assertThat(sample(cache, 1)).isEqualTo("lost");
     }
 
     @Test
@@ -230,7 +230,7 @@ class RuleCacheTest {
         JmxRule.Builder absentText = rule("(.*a){12}Percentile", "x").value("1");
         JmxRule.Builder wrongOrder = rule("(.*a){12}shop", "x").value("1");
 
-        assertThat(sample(plan(absentText, wrongOrder, rule("Count", "y").value("2")), LONG_TEXT))
+        assertThat(sample(cache(absentText, wrongOrder, rule("Count", "y").value("2")), LONG_TEXT))
                 .isEqualTo("y{} 2.0");
     }
 
@@ -242,24 +242,24 @@ class RuleCacheTest {
 
     @Test
     void aStringThatCouldGiveNoSampleIsNoLoss() {
-        assertThat(sample(plan(rule(BACKTRACKING, "x")), LONG_TEXT)).isEqualTo("dropped");
-        assertThat(sample(plan(rule("Count", "$1")), "text")).isEqualTo("dropped");
+        assertThat(sample(cache(rule(BACKTRACKING, "x")), LONG_TEXT)).isEqualTo("dropped");
+        assertThat(sample(cache(rule("Count", "$1")), "text")).isEqualTo("dropped");
     }
 
     @Test
     void aCostlyStringIsNoLossIfNoRuleWithAValueFitsIt() {
-        RuleCache plan =
-                plan(rule(BACKTRACKING, "x"), rule("<>State: (.+)", "y").value("1"));
+        RuleCache cache =
+                cache(rule(BACKTRACKING, "x"), rule("<>State: (.+)", "y").value("1"));
 
-        assertThat(sample(plan, LONG_TEXT)).isEqualTo("dropped");
+        assertThat(sample(cache, LONG_TEXT)).isEqualTo("dropped");
     }
 
     @Test
     void aCostlyStringThatWasNoLossDoesNotHideTheSampleOfTheNext() {
-        RuleCache plan = plan(rule("Count: b", "y").value("2"), rule(BACKTRACKING, "x"));
+        RuleCache cache = cache(rule("Count: b", "y").value("2"), rule(BACKTRACKING, "x"));
 
-        assertThat(sample(plan, LONG_TEXT)).isEqualTo("dropped");
-        assertThat(sample(plan, "b".repeat(200))).isEqualTo("y{} 2.0");
+        assertThat(sample(cache, LONG_TEXT)).isEqualTo("dropped");
+        assertThat(sample(cache, "b".repeat(200))).isEqualTo("y{} 2.0");
     }
 
     /** Java 17 compiles this class, and throws when it meets a letter. Another version may refuse it or match it. */
@@ -268,28 +268,28 @@ class RuleCacheTest {
         String pattern = "[\\wa&&]x|Count";
         assumeThatCode(() -> Pattern.compile(pattern)).doesNotThrowAnyException();
 
-        assertThat(sample(plan(rule(pattern, "x")), 1)).isIn("lost", "x{} 1.0");
-        assertThat(sample(plan(rule(pattern, "x").cache(true)), 1)).isIn("lost", "x{} 1.0");
+        assertThat(sample(cache(rule(pattern, "x")), 1)).isIn("lost", "x{} 1.0");
+        assertThat(sample(cache(rule(pattern, "x").cache(true)), 1)).isIn("lost", "x{} 1.0");
     }
 
     @Test
     void anHonestRuleMatchesALongText() {
         String text = ("key=" + "x".repeat(90) + ": y, ").repeat(2_000);
-        RuleCache plan = plan(
+        RuleCache cache = cache(
                 rule("(.+)=(.+), (.+)=(.+), (.+)=(.+)><>(.+):", "never").value("1"),
                 rule("shop<type=(.+), (.+)=(.+)><>Count: (.+)", "x").value("1"));
 
-        assertThat(sample(plan, text.substring(0, 5_000))).isEqualTo("x{} 1.0");
-        assertThat(sample(plan(rule("shop<.*><>(.+): (.+)", "x").value("1")), text))
+        assertThat(sample(cache, text.substring(0, 5_000))).isEqualTo("x{} 1.0");
+        assertThat(sample(cache(rule("shop<.*><>(.+): (.+)", "x").value("1")), text))
                 .isEqualTo("x{} 1.0");
     }
 
-    private static RuleCache plan(JmxRule.Builder... rules) {
-        return RuleSets.of(rules).plan(LEAF);
+    private static RuleCache cache(JmxRule.Builder... rules) {
+        return RuleSets.of(rules).cache(LEAF);
     }
 
     private static String loss(JmxRule.Builder rule, Object value) {
-        RuleOutcome.Lost lost = (RuleOutcome.Lost) plan(rule).apply(value);
+        RuleOutcome.Lost lost = (RuleOutcome.Lost) cache(rule).apply(value);
         return lost.rule().origin() + ": " + lost.cause();
     }
 }

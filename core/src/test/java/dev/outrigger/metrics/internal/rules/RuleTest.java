@@ -47,7 +47,7 @@ class RuleTest {
         assertThat(sample("x\n", rule("a<", "x").value("1"))).isEqualTo("dropped");
         assertThat(sample("x\ny", rule("(?s): .*", "x").value("1"))).isEqualTo("x{} 1.0");
         assertThat(sample("x\ny", rule("a<", "x").value("1").cache(true))).isEqualTo("x{} 1.0");
-        RuleCache withoutPattern = RuleSets.of(JmxRule.builder()).plan(leaf("a:k=v", "x\ny"));
+        RuleCache withoutPattern = RuleSets.of(JmxRule.builder()).cache(leaf("a:k=v", "x\ny"));
         assertThat(Leaves.sample(withoutPattern, 1)).isEqualTo("a_v_x_y{} 1.0");
     }
 
@@ -97,10 +97,10 @@ class RuleTest {
 
     @Test
     void snakeCaseChangesOnlyTheAttributeAndBeforeTheMatch() {
-        RuleCache plan = RuleSets.of(rule("<(\\w+)>(in_item)", "$1_$2").attrNameSnakeCase(true))
-                .plan(leaf("f:k=v", "inItem", "OutEr"));
+        RuleCache cache = RuleSets.of(rule("<(\\w+)>(in_item)", "$1_$2").attrNameSnakeCase(true))
+                .cache(leaf("f:k=v", "inItem", "OutEr"));
 
-        assertThat(Leaves.sample(plan, 3)).isEqualTo("OutEr_in_item{} 3.0");
+        assertThat(Leaves.sample(cache, 3)).isEqualTo("OutEr_in_item{} 3.0");
         assertThat(List.of("GCTimeMs", "_Ab", "A B", "ÄbÖc_Dé9Xİx", ""))
                 .map(ExporterNaming::snakeCase)
                 .containsExactly("gctime_ms", "_ab", "a _b", "äb_öc_dé9_xix", "");
@@ -114,10 +114,10 @@ class RuleTest {
 
     @Test
     void theDefaultNameJoinsDomainFirstKeyPathAndAttribute() {
-        RuleCache plan = RuleSets.of(JmxRule.builder().attrNameSnakeCase(true))
-                .plan(leaf("9d:k=_v_,e=,q=\"a\",9z=1,A-b=2", "inItem", "OutEr"));
+        RuleCache cache = RuleSets.of(JmxRule.builder().attrNameSnakeCase(true))
+                .cache(leaf("9d:k=_v_,e=,q=\"a\",9z=1,A-b=2", "inItem", "OutEr"));
 
-        assertThat(Leaves.sample(plan, 3))
+        assertThat(Leaves.sample(cache, 3))
                 .isEqualTo("_9d_v_OutEr_in_item{A_b=\"2\",_9z=\"1\",e=\"\",q=\"\\\"a\\\"\"} 3.0");
     }
 
@@ -126,9 +126,9 @@ class RuleTest {
         RuleSet rules = RuleSets.of(JmxRule.builder().attrNameSnakeCase(true));
         Leaf described = new Leaf("a", LEAF.keys(), List.of(), "GCTimeMs", "Desc");
 
-        assertThat(((Series) rules.plan(described).apply(1)).help())
+        assertThat(((Series) rules.cache(described).apply(1)).help())
                 .isEqualTo("Desc a:name=N,type=T,attribute=GCTimeMs");
-        assertThat(((Series) rules.plan(leaf("b:k=v", "X")).apply(1)).help())
+        assertThat(((Series) rules.cache(leaf("b:k=v", "X")).apply(1)).help())
                 .isEqualTo("b:name=null,type=null,attribute=X");
         assertThat(series(rule("name=(.)", "x").help("Of $1.")).help()).isEqualTo("Of N.");
     }
@@ -173,11 +173,11 @@ class RuleTest {
 
     @Test
     void theObjectNameIsTheMatchedTextBeforeItsLastColon() {
-        RuleCache plan =
-                RuleSets.of(rule("a<", "x").value("1").attrNameSnakeCase(true)).plan(LEAF);
+        RuleCache cache =
+                RuleSets.of(rule("a<", "x").value("1").attrNameSnakeCase(true)).cache(LEAF);
 
-        assertThat(((Series) plan.apply(5)).objectName()).isEqualTo("a<type=T, name=N><>gctime_ms");
-        assertThat(((Series) plan.apply("b:c")).objectName()).isEqualTo("a<type=T, name=N><>gctime_ms: b");
+        assertThat(((Series) cache.apply(5)).objectName()).isEqualTo("a<type=T, name=N><>gctime_ms");
+        assertThat(((Series) cache.apply("b:c")).objectName()).isEqualTo("a<type=T, name=N><>gctime_ms: b");
     }
 
     @Test
@@ -231,7 +231,7 @@ class RuleTest {
                         .metricCustomizer("a", Map.of("type", "T"), List.of("Two"), List.of())
                         .metricCustomizer("a", Map.of(), List.of("Three"), List.of()),
                 JmxRule.builder());
-        Series series = (Series) rules.plan(LEAF).apply(1);
+        Series series = (Series) rules.cache(LEAF).apply(1);
 
         assertThat(rules.customizer(new ObjectName("a:type=T,name=N"))
                         .orElseThrow()
@@ -244,7 +244,7 @@ class RuleTest {
     }
 
     private static String sample(Object value, JmxRule.Builder... rules) {
-        return Leaves.sample(RuleSets.of(rules).plan(LEAF), value);
+        return Leaves.sample(RuleSets.of(rules).cache(LEAF), value);
     }
 
     private static Series series(JmxRule.Builder rule) {
@@ -252,6 +252,6 @@ class RuleTest {
     }
 
     private static Series series(JmxRules.Builder options, JmxRule.Builder rule) {
-        return (Series) RuleSets.of(options, rule).plan(LEAF).apply(5);
+        return (Series) RuleSets.of(options, rule).cache(LEAF).apply(5);
     }
 }

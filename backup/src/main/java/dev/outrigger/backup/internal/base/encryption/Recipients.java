@@ -44,7 +44,7 @@ public record Recipients(List<String> keys) {
      * @throws IllegalArgumentException if a key is malformed, or a text has none
      */
     public static Recipients parse(String... texts) {
-        return RecipientParser.parse(texts).usable();
+        return ParsedRecipients.parse(texts).usable();
     }
 
     /** Reads what {@link #write} has written. */

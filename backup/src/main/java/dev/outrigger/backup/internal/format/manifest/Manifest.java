@@ -105,8 +105,8 @@ public record Manifest(
     }
 
     /** Returns the piece groups from which the backup uses a piece. */
-    public Stream<PieceGroupId> runs() {
-        return pieces(tables).flatMap(pieces -> pieces.runs().stream());
+    public Stream<PieceGroupId> groups() {
+        return pieces(tables).flatMap(pieces -> pieces.groups().stream());
     }
 
     private static Stream<ShardPieces> pieces(List<ManifestTable> tables) {

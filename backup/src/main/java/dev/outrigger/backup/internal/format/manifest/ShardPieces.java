@@ -10,23 +10,23 @@ import java.util.List;
  * What a manifest says about the pieces of a shard. The piece list of the shard names each of them.
  *
  * @param series of the backup; a document names it once for all its shards
- * @param runs the piece groups of all pieces in the list
+ * @param groups the piece groups of all pieces in the list
  * @param bytes the total length of the pieces, counted as often as the list names them
  * @param addedBytes the length of those that were written for this list
  */
-public record ShardPieces(SeriesId series, List<PieceGroupId> runs, long bytes, long addedBytes) {
+public record ShardPieces(SeriesId series, List<PieceGroupId> groups, long bytes, long addedBytes) {
 
     /** @throws IllegalArgumentException if there is no piece group, or the lengths contradict each other */
     public ShardPieces {
-        runs = List.copyOf(runs);
-        if (runs.isEmpty() || addedBytes < 0 || addedBytes > bytes) {
-            throw new IllegalArgumentException("pieces: " + runs.size() + " piece groups, " + addedBytes + " of "
+        groups = List.copyOf(groups);
+        if (groups.isEmpty() || addedBytes < 0 || addedBytes > bytes) {
+            throw new IllegalArgumentException("pieces: " + groups.size() + " piece groups, " + addedBytes + " of "
                     + bytes + " bytes added (expected: a piece group, and 0 to all bytes)");
         }
     }
 
     void write(JsonWriter json) {
-        json.strings("runs", runs.stream().map(PieceGroupId::value).toList())
+        json.strings("runs", groups.stream().map(PieceGroupId::value).toList())
                 .field("piece_bytes", bytes)
                 .field("added_bytes", addedBytes);
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param writer the backup that has written the piece; it may be deleted while others use the piece
  * @param number within the piece group, from 0
  */
-public record PieceName(SeriesId series, BackupId writer, PieceGroupId run, long number, boolean encrypted) {
+public record PieceName(SeriesId series, BackupId writer, PieceGroupId group, long number, boolean encrypted) {
 
     /** Finds the writing backup's id between two parts of fixed form. A match by prefix would not tell {@code b1} from {@code b1~2}. */
     private static final Pattern PATTERN = Pattern.compile(
@@ -51,16 +51,16 @@ public record PieceName(SeriesId series, BackupId writer, PieceGroupId run, long
     }
 
     /** Returns the name prefix of all pieces in this piece group. */
-    public String runPrefix() {
-        return prefix(series) + writer + "~" + run + "-";
+    public String groupPrefix() {
+        return prefix(series) + writer + "~" + group + "-";
     }
 
     public PieceName withNumber(long other) {
-        return new PieceName(series, writer, run, other, encrypted);
+        return new PieceName(series, writer, group, other, encrypted);
     }
 
     public ObjectName file() {
-        return new ObjectName(runPrefix() + number + ".zst" + (encrypted ? BackupNames.ENCRYPTED : ""));
+        return new ObjectName(groupPrefix() + number + ".zst" + (encrypted ? BackupNames.ENCRYPTED : ""));
     }
 
     /** Returns the path of the piece, relative to the location. */

@@ -84,7 +84,7 @@ public final class LocationSummary {
     }
 
     /** Records what a cleanup has found. */
-    public synchronized void recordCollection(BackupTotals all, long orphanFiles) {
+    public synchronized void recordCleanup(BackupTotals all, long orphanFiles) {
         totals = all.get();
         orphans = orphanFiles;
     }

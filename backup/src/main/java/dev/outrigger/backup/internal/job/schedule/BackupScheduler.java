@@ -265,7 +265,7 @@ public class BackupScheduler implements TaskHandler {
 
     private void submitBackup(TaskContext context, Location location) {
         BackupId id = backupId(context);
-        if (isActive(BackupTask.TYPE, task -> isFullBackup(task, location))) {
+        if (isActive(BackupTask.TYPE, task -> isOfAllTables(task, location))) {
             LOG.info("Skipped a scheduled backup at {}: another is pending or running", location);
             return;
         }
@@ -298,7 +298,7 @@ public class BackupScheduler implements TaskHandler {
      */
     public static boolean doesScheduledWork(Task job, Location location) {
         if (job.type().equals(BackupTask.TYPE)) {
-            return isFullBackup(job, location);
+            return isOfAllTables(job, location);
         }
         StoredBackupRequest request = StoredBackupRequest.decode(job.payload());
         return request.location().equals(location)
@@ -307,7 +307,7 @@ public class BackupScheduler implements TaskHandler {
                         || (job.type().equals(TestRestoreTask.TYPE) && job.state() == TaskState.COMPLETED));
     }
 
-    private static boolean isFullBackup(Task backup, Location location) {
+    private static boolean isOfAllTables(Task backup, Location location) {
         BackupRequest request = BackupRequest.decode(backup.payload());
         return request.tables().isEmpty() && request.location().equals(location);
     }

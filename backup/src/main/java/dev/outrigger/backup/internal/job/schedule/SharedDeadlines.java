@@ -106,8 +106,8 @@ final class SharedDeadlines {
 
     /** A member of another release may never share its success. So its claim counts as a success, and it reports its own failures. */
     private void readClaim(ScheduledJob job, JobTimetable timing, boolean isRegisterReadable) throws IOException {
-        Optional<StoredClaim> ofAnother = plans.read(StoredClaim.nameOf(job))
-                .flatMap(stored -> StoredClaim.decode(stored.content()))
+        Optional<StoredRunClaim> ofAnother = plans.read(StoredRunClaim.nameOf(job))
+                .flatMap(stored -> StoredRunClaim.decode(stored.content()))
                 .filter(claim ->
                         jobs.get().stream().noneMatch(task -> task.id().value().equals(claim.task())));
         ofAnother.ifPresentOrElse(claim -> takenBy.put(job, claim.member()), () -> takenBy.remove(job));

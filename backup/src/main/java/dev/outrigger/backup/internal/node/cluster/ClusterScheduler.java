@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.RunClaim;
-import dev.outrigger.backup.internal.job.schedule.StoredClaim;
+import dev.outrigger.backup.internal.job.schedule.StoredRunClaim;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.cluster.NodeAddress;
@@ -30,21 +30,21 @@ final class ClusterScheduler extends BackupScheduler {
     @Override
     protected Optional<Instant> claim(RunClaim claim) throws IOException {
         PlanStore store = services.restore().plans();
-        RestoreId name = StoredClaim.nameOf(claim.job());
+        RestoreId name = StoredRunClaim.nameOf(claim.job());
         Optional<PlanStore.StoredPlan> stored = store.read(name);
-        Optional<StoredClaim> earlier = stored.flatMap(run -> StoredClaim.decode(run.content()));
+        Optional<StoredRunClaim> earlier = stored.flatMap(run -> StoredRunClaim.decode(run.content()));
         if (earlier.filter(run -> run.task().equals(claim.task().value())).isPresent()) {
             return Optional.empty(); // An earlier attempt has claimed the run, but the response was lost.
         }
         // A run that was left out does not count for a member that is in time: the other's clock may be wrong.
         Optional<Instant> last =
-                earlier.filter(run -> claim.isLate() || !run.leftOut()).map(StoredClaim::planned);
+                earlier.filter(run -> claim.isLate() || !run.leftOut()).map(StoredRunClaim::planned);
         if (last.isPresent()
                 && claim.isCoveredBy(last.get(), services.backup().clock().instant())) {
             return last;
         }
         byte[] content =
-                new StoredClaim(claim.planned(), self.value(), claim.task().value(), claim.isLate(), true).encode();
+                new StoredRunClaim(claim.planned(), self.value(), claim.task().value(), claim.isLate(), true).encode();
         return store.write(name, stored.map(PlanStore.StoredPlan::version).orElse(PlanStore.ABSENT), content)
                         .isPresent()
                 ? Optional.empty()

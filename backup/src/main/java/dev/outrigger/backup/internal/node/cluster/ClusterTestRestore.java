@@ -61,7 +61,7 @@ final class ClusterTestRestore implements ShardAssignments.Work {
         series = table.series();
         maxRuns = table.shards().stream()
                 .flatMap(shard -> shard.pieces().stream())
-                .mapToInt(pieces -> pieces.runs().size())
+                .mapToInt(pieces -> pieces.groups().size())
                 .max()
                 .orElse(0);
         try {

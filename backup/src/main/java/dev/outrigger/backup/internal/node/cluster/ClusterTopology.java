@@ -166,7 +166,7 @@ public final class ClusterTopology implements Topology {
     /** Also true if only the sidecar was given recipients, so that the other members write no unencrypted backup in that case either. */
     private boolean wantsEncryption() {
         return hasRecipients
-                || services.policies().safeguards().active().clearRefusal().isPresent();
+                || services.policies().restrictions().active().clearRefusal().isPresent();
     }
 
     @Override

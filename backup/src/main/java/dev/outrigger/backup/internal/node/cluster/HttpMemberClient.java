@@ -15,8 +15,8 @@ import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementState;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
@@ -218,7 +218,7 @@ public final class HttpMemberClient implements MemberClient {
                 calls.add(() -> ask(member, url, question));
             }
         });
-        return new ShardThreads("lookup", MAX_ASKED_AT_ONCE)
+        return new ParallelCalls("lookup", MAX_ASKED_AT_ONCE)
                 .runIo(calls).stream().flatMap(Optional::stream).toList();
     }
 

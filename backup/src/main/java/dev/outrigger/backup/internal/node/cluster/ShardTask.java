@@ -95,7 +95,7 @@ public final class ShardTask implements TaskHandler {
     private ShardBackupResult backUp(
             TaskContext context, ShardBackupRequest request, BackupRepository repository, TaskControl control)
             throws Exception {
-        Optional<String> refusal = services.policies().safeguards().active().clearRefusal();
+        Optional<String> refusal = services.policies().restrictions().active().clearRefusal();
         if (refusal.isPresent()) {
             throw new BackupConflictException(refusal.get());
         }

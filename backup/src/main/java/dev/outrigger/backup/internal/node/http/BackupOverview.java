@@ -47,7 +47,7 @@ public final class BackupOverview {
     private static final Comparator<Found> NEWEST_FIRST =
             Comparator.comparing(found -> found.entry().timestamp().orElse(Instant.MIN), Comparator.reverseOrder());
 
-    private final StoredBackupService maintenance;
+    private final StoredBackupService storedBackups;
     private final Supplier<Set<Location>> locations;
     private final Supplier<Node> node;
     private final Runnable locationFailed;
@@ -66,11 +66,11 @@ public final class BackupOverview {
     /** @param locationFailed called when a location begins to fail */
     public BackupOverview(
             JobServices services,
-            StoredBackupService maintenance,
+            StoredBackupService storedBackups,
             Supplier<Set<Location>> locations,
             Supplier<Node> node,
             Runnable locationFailed) {
-        this.maintenance = maintenance;
+        this.storedBackups = storedBackups;
         this.locations = locations;
         this.node = node;
         this.locationFailed = locationFailed;
@@ -192,7 +192,7 @@ public final class BackupOverview {
 
     private Listing list(Location location, int limit) {
         try {
-            BackupPage page = maintenance.list(location, limit, Optional.empty());
+            BackupPage page = storedBackups.list(location, limit, Optional.empty());
             lastAnswers.put(location, new Answer(page, System.nanoTime()));
             failing.remove(location);
             return new Listing(location, Optional.empty(), Optional.of(page));

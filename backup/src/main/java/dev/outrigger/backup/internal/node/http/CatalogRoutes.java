@@ -139,7 +139,7 @@ public final class CatalogRoutes {
                             .optional("policies", JsonSchema.listOf(POLICY))
                             .optional("writer", JsonSchema.string())
                             .optional("restored_at", JsonSchema.time().nullable())
-                            .optional("replacement", ReplacementRoutes.NOTE)
+                            .optional("replacement", ReplacementRoutes.NOTICE)
                             .optional("latest_failure", JsonSchema.string())
                             .optional("latest_failure_at", JsonSchema.time())
                             .optional("latest_failure_location", JsonSchema.string()));
@@ -205,34 +205,34 @@ public final class CatalogRoutes {
             .responses(202, "A job deletes the backups.", Response.JSON, CLEANUP_JOB)
             .error(409, "The writer is this node's own, and own is not true.");
 
-    private static final Operation GC = DESTRUCTIVE
+    private static final Operation CLEANUP = DESTRUCTIVE
             .query("dry_run", FLAG, "Only reports what would be deleted, and by which retention rule.")
             .requestBody(LOCATION.optional("dry_run", JsonSchema.anyOf(JsonSchema.bool(), FLAG)))
             .responses(202, "A job runs the cleanup.", Response.JSON, CLEANUP_JOB);
 
-    private final StoredBackupService maintenance;
+    private final StoredBackupService storedBackups;
     private final BackupOverview overview;
     private final LatestBackupOutcomes latest;
     private final JobResponse jobResponse;
 
     private CatalogRoutes(
-            StoredBackupService maintenance,
+            StoredBackupService storedBackups,
             BackupOverview overview,
             LatestBackupOutcomes latest,
             JobResponse jobResponse) {
-        this.maintenance = maintenance;
+        this.storedBackups = storedBackups;
         this.overview = overview;
         this.latest = latest;
         this.jobResponse = jobResponse;
     }
 
     public static List<Route> of(
-            StoredBackupService maintenance,
+            StoredBackupService storedBackups,
             BackupOverview overview,
             LatestBackupOutcomes latest,
             JobResponse jobResponse,
             SidecarContext sidecar) {
-        CatalogRoutes routes = new CatalogRoutes(maintenance, overview, latest, jobResponse);
+        CatalogRoutes routes = new CatalogRoutes(storedBackups, overview, latest, jobResponse);
         String all = sidecar.adminPrefix() + "/backups";
         return List.of(
                 Route.get(all)
@@ -259,15 +259,15 @@ public final class CatalogRoutes {
                         .summary("Verifies all files of a backup")
                         .describedBy(VERIFY)
                         .handledBy(ErrorMapping.wrap(
-                                request -> routes.submit(VerifyTask.TYPE, request, maintenance::verify))),
+                                request -> routes.submit(VerifyTask.TYPE, request, storedBackups::verify))),
                 Route.writing(Method.POST, all + "/{id}/prove")
                         .summary("Runs a test restore of a backup")
                         .describedBy(TEST_RESTORE)
                         .handledBy(ErrorMapping.wrap(
-                                request -> routes.submit(TestRestoreTask.TYPE, request, maintenance::testRestore))),
+                                request -> routes.submit(TestRestoreTask.TYPE, request, storedBackups::testRestore))),
                 Route.writing(Method.POST, sidecar.adminPrefix() + "/gc")
                         .summary("Deletes expired backups, and files that belong to no backup")
-                        .describedBy(GC)
+                        .describedBy(CLEANUP)
                         .handledBy(ErrorMapping.wrap(routes::cleanUp)));
     }
 
@@ -278,7 +278,7 @@ public final class CatalogRoutes {
         }
         Location location = location(request);
         Optional<String> cursor = request.query().first("cursor");
-        BackupPage page = maintenance.listOnRequest(location, limit, cursor);
+        BackupPage page = storedBackups.listOnRequest(location, limit, cursor);
         SublocationsWithBackups below =
                 page.backups().isEmpty() && cursor.isEmpty() ? overview.below(location) : SublocationsWithBackups.NONE;
         Optional<EndedBackup> failure = latest.failures().stream()
@@ -301,7 +301,7 @@ public final class CatalogRoutes {
     }
 
     private Response get(Request request) throws IOException, RejectedRequestException {
-        return Response.json(200, CatalogJson.backup(maintenance.describe(id(request), location(request))));
+        return Response.json(200, CatalogJson.backup(storedBackups.describe(id(request), location(request))));
     }
 
     @FunctionalInterface
@@ -329,8 +329,8 @@ public final class CatalogRoutes {
         jobResponse.requireAccepting();
         request.notes().operation("delete " + id).backend(location.toString());
         Task job = unfinished
-                ? maintenance.deleteUnfinished(id, location, dryRun)
-                : maintenance.delete(id, location, last, dryRun);
+                ? storedBackups.deleteUnfinished(id, location, dryRun)
+                : storedBackups.delete(id, location, last, dryRun);
         return jobResponse.accepted(job, id, dryRun ? "running" : "deleting", checked::writeWarnings);
     }
 
@@ -339,18 +339,18 @@ public final class CatalogRoutes {
         Location location = location(request);
         RestoreId restore = ErrorMapping.parse(() -> new RestoreId(request.pathParameter("restore")));
         request.notes().operation("forget restore " + restore + " of " + id).backend(location.toString());
-        maintenance.forgetRestore(id, restore, location);
+        storedBackups.forgetRestore(id, restore, location);
         return Response.empty(204);
     }
 
     private Response cleanUp(Request request) throws RejectedRequestException, IOException {
-        DestructiveRequest checked = DestructiveRequest.of(request, GC);
+        DestructiveRequest checked = DestructiveRequest.of(request, CLEANUP);
         Location location = bodyLocation(request);
         boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
 
         request.notes().operation("gc").backend(location.toString());
-        return accepted(maintenance.cleanUp(location, dryRun), checked);
+        return accepted(storedBackups.cleanUp(location, dryRun), checked);
     }
 
     private Response deleteSelected(Request request) throws RejectedRequestException, IOException {
@@ -367,7 +367,7 @@ public final class CatalogRoutes {
         boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
         request.notes().operation("delete backups of " + selection.writer()).backend(location.toString());
-        return accepted(maintenance.deleteSelected(selection, location, own, dryRun), checked);
+        return accepted(storedBackups.deleteSelected(selection, location, own, dryRun), checked);
     }
 
     private static Optional<Instant> olderThan(Request request) {

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 public final class ReplacementRoutes {
 
-    static final JsonSchema NOTE = JsonSchema.object()
+    static final JsonSchema NOTICE = JsonSchema.object()
             .field("message", JsonSchema.string())
             .field("since", JsonSchema.time())
             .field(
@@ -48,7 +48,7 @@ public final class ReplacementRoutes {
                     200,
                     "The replacement notice, or null. The field state is for the other members of a cluster.",
                     Response.JSON,
-                    JsonSchema.object().field("replacement", NOTE.nullable()).field("state", JsonSchema.any()));
+                    JsonSchema.object().field("replacement", NOTICE.nullable()).field("state", JsonSchema.any()));
 
     private static final Operation DELETE = Operation.of(BackupRoutes.TAG)
             .responses(
@@ -66,13 +66,15 @@ public final class ReplacementRoutes {
      * @param tablesLost tells whether the host has none of the tables of its backups, even if the state directory has survived
      */
     public static LibraryRegistrar.Line statusLine(
-            Supplier<Optional<ReplacementNotice>> note, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {
+            Supplier<Optional<ReplacementNotice>> notice, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {
         Supplier<String> remedy =
                 () -> "Restore a backup, or send " + names.get().adminRequest("PUT", "/dropped-tables/TABLE")
                         + "?location=LOCATION for each table that is gone on purpose.";
         return new LibraryRegistrar.Line(
-                () -> note.get().map(ReplacementNotice::message).orElse(tablesLost.getAsBoolean() ? remedy.get() : ""),
-                () -> note.get()
+                () -> notice.get()
+                        .map(ReplacementNotice::message)
+                        .orElse(tablesLost.getAsBoolean() ? remedy.get() : ""),
+                () -> notice.get()
                         .flatMap(ReplacementNotice::headline)
                         .or(() -> Optional.of("This node has none of the tables of its backups")
                                 .filter(any -> tablesLost.getAsBoolean())),
@@ -80,7 +82,7 @@ public final class ReplacementRoutes {
     }
 
     public static List<Route> of(
-            ReplacementService replacement, Supplier<Optional<ReplacementNotice>> note, SidecarContext sidecar) {
+            ReplacementService replacement, Supplier<Optional<ReplacementNotice>> notice, SidecarContext sidecar) {
         String path = sidecar.adminPrefix() + "/replacement";
         return List.of(
                 Route.get(path)
@@ -91,7 +93,7 @@ public final class ReplacementRoutes {
                             return Response.json(
                                     200,
                                     JsonWriter.object(json -> json.optionalObject(
-                                                    "replacement", note.get(), (fields, found) -> found.write(fields))
+                                                    "replacement", notice.get(), (fields, found) -> found.write(fields))
                                             .optionalObject(
                                                     "state",
                                                     replacement.state(),

@@ -82,18 +82,21 @@ public final class RestoreRoutes {
             .error(507, "There is not enough free space for the restore.");
 
     private final RestoreService service;
-    private final StoredBackupService maintenance;
+    private final StoredBackupService storedBackups;
     private final JobResponse jobResponse;
 
-    private RestoreRoutes(RestoreService service, StoredBackupService maintenance, JobResponse jobResponse) {
+    private RestoreRoutes(RestoreService service, StoredBackupService storedBackups, JobResponse jobResponse) {
         this.service = service;
-        this.maintenance = maintenance;
+        this.storedBackups = storedBackups;
         this.jobResponse = jobResponse;
     }
 
     public static List<Route> of(
-            RestoreService service, StoredBackupService maintenance, JobResponse jobResponse, SidecarContext sidecar) {
-        RestoreRoutes routes = new RestoreRoutes(service, maintenance, jobResponse);
+            RestoreService service,
+            StoredBackupService storedBackups,
+            JobResponse jobResponse,
+            SidecarContext sidecar) {
+        RestoreRoutes routes = new RestoreRoutes(service, storedBackups, jobResponse);
         return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/restore")
                 .summary("Restores tables from a backup")
                 .describedBy(OPERATION)
@@ -135,7 +138,7 @@ public final class RestoreRoutes {
             return Response.json(
                     200, TableResults.ofDryRun(preview, "checked").encode(json -> json.nullField("job_id"), findings));
         }
-        Task job = maintenance.verify(restore.backup(), restore.location());
+        Task job = storedBackups.verify(restore.backup(), restore.location());
         return accepted(job, TableResults.ofDryRun(preview, "triggered"), findings);
     }
 

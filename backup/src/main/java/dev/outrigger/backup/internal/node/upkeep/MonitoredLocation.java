@@ -37,8 +37,8 @@ final class MonitoredLocation {
             new BackgroundCall<>("outrigger-backup-upkeep", Optional.empty());
 
     // Guarded by this.
-    private long surveyedChanges = -1;
-    private long surveyedRecords;
+    private long scannedChanges = -1;
+    private long scannedRecords;
     private long dueAt;
     private long readAllAt;
 
@@ -54,14 +54,14 @@ final class MonitoredLocation {
 
     synchronized void startIfDue() {
         long changes = services.metrics().at(location).changes();
-        boolean isDue = changes != surveyedChanges || services.nanoTime().getAsLong() - dueAt >= 0;
+        boolean isDue = changes != scannedChanges || services.nanoTime().getAsLong() - dueAt >= 0;
         // A new change record triggers a scan at once, even while a cleanup or the backup that wrote it still runs.
         long records = services.repositories().writtenChanges();
-        if (!call.isRunning() && (records != surveyedRecords || (isDue && !isCollected()))) {
+        if (!call.isRunning() && (records != scannedRecords || (isDue && !isCollected()))) {
             forgetOldManifests();
-            call.tryStart(this::survey);
-            surveyedChanges = changes;
-            surveyedRecords = records;
+            call.tryStart(this::scan);
+            scannedChanges = changes;
+            scannedRecords = records;
         }
     }
 
@@ -82,12 +82,12 @@ final class MonitoredLocation {
                         && StoredBackupRequest.decode(job.payload()).location().equals(location));
     }
 
-    private Optional<List<UpkeepProblem>> survey() {
+    private Optional<List<UpkeepProblem>> scan() {
         Optional<List<UpkeepProblem>> found = Optional.empty();
         try (BackupRepository repository = services.repositories().open(location)) {
-            LocationProblemScan survey = new LocationProblemScan(services, repository);
-            found = Optional.of(survey.run());
-            lostTables.update(location, survey.tables());
+            LocationProblemScan scan = new LocationProblemScan(services, repository);
+            found = Optional.of(scan.run());
+            lostTables.update(location, scan.tables());
         } catch (IOException | RejectedRequestException e) {
             LOG.debug("The backups at {} cannot be read now", location, e); // The check of locations reports it.
         } catch (RuntimeException | Error e) {
@@ -112,7 +112,7 @@ final class MonitoredLocation {
     /** Makes a scan due if the last one has found a problem, or the tables are lost. */
     synchronized void repeatIfStopped() {
         if (!problems().orElse(List.of()).isEmpty() || lostTables.areLost()) {
-            surveyedChanges = -1;
+            scannedChanges = -1;
         }
     }
 

@@ -79,7 +79,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     /** Tells whether this is retention, and its last job has failed a while ago. */
-    boolean needsCollection(Collection<Task> newestFirst, Instant now) {
+    boolean needsCleanup(Collection<Task> newestFirst, Instant now) {
         return type.equals(CleanupTask.TYPE)
                 && runs(newestFirst)
                         .findFirst()

@@ -46,7 +46,7 @@ public final class UpkeepCheck implements HealthCheck {
     private final List<RecurringJob> unlessPaused;
     private final BooleanSupplier started;
     private final LostTables lostTables;
-    private final StoredBackupService maintenance;
+    private final StoredBackupService storedBackups;
     private final JobDeadlines deadlines;
     private final HangingJobs hanging = new HangingJobs();
 
@@ -58,13 +58,13 @@ public final class UpkeepCheck implements HealthCheck {
      */
     public UpkeepCheck(
             JobServices services,
-            StoredBackupService maintenance,
+            StoredBackupService storedBackups,
             JobDeadlines deadlines,
             TableWriter writer,
             List<Location> roots,
             BooleanSupplier started) {
         this.services = services;
-        this.maintenance = maintenance;
+        this.storedBackups = storedBackups;
         this.deadlines = deadlines;
         this.lostTables = new LostTables(() -> writer.tables(services.backup()));
         List<Location> ofPolicies = services.policies().locations();
@@ -88,7 +88,7 @@ public final class UpkeepCheck implements HealthCheck {
         if (started.getAsBoolean()) {
             locations.forEach(MonitoredLocation::startIfDue);
         }
-        BackgroundCall.join(surveys(), PATIENCE);
+        BackgroundCall.join(scans(), PATIENCE);
         lostTables.askIfDue();
         List<UpkeepProblem> problems = new ArrayList<>();
         List<String> notes = new ArrayList<>();
@@ -134,9 +134,9 @@ public final class UpkeepCheck implements HealthCheck {
                     .flatMap(deadlines::overdue)
                     .filter(overdue -> overdue.isUnfinished() || failing.isEmpty())
                     .ifPresent(overdue -> found.add(new UpkeepProblem(overdue.cause(), overdue.remedy())));
-            if (started.getAsBoolean() && job.needsCollection(jobs, now)) {
+            if (started.getAsBoolean() && job.needsCleanup(jobs, now)) {
                 try {
-                    maintenance.submitCleanupOnce(job.location());
+                    storedBackups.submitCleanupOnce(job.location());
                 } catch (TaskRefusedException | TaskStoreException e) {
                     // The check of the state directory reports it, and the next call tries again.
                 }
@@ -155,7 +155,7 @@ public final class UpkeepCheck implements HealthCheck {
         locations.forEach(MonitoredLocation::repeatIfStopped);
     }
 
-    private List<? extends BackgroundCall<?>> surveys() {
+    private List<? extends BackgroundCall<?>> scans() {
         return locations.stream().map(MonitoredLocation::call).toList();
     }
 
@@ -165,7 +165,7 @@ public final class UpkeepCheck implements HealthCheck {
      * @param closeStores ends requests that hang
      */
     public void close(Runnable closeStores) {
-        List<BackgroundCall<?>> calls = new ArrayList<>(surveys());
+        List<BackgroundCall<?>> calls = new ArrayList<>(scans());
         calls.forEach(BackgroundCall::cancel);
         lostTables.call().close();
         calls.add(lostTables.call());

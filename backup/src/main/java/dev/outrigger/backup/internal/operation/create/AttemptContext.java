@@ -22,7 +22,7 @@ public record AttemptContext(
         BackupRequest request,
         BackupRepository repository,
         BackupLock lock,
-        BackupSnapshots snapshots,
+        BackupJobState snapshots,
         BaseCache baseCache,
         BackupSize size,
         JobControl control) {

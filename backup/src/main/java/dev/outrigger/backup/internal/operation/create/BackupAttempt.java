@@ -70,7 +70,7 @@ public final class BackupAttempt {
     private final String attemptId;
 
     /** Set when the attempt begins. */
-    private BackupSnapshots snapshots = new BackupSnapshots();
+    private BackupJobState snapshots = new BackupJobState();
 
     private Optional<ClearTextGuard> guard = Optional.empty();
     private Optional<LineageStamp> stamp = Optional.empty();
@@ -118,9 +118,9 @@ public final class BackupAttempt {
         fence = newFence;
     }
 
-    /** Writes the backup as {@link #run(BackupSnapshots)} does, and keeps no snapshot for another attempt. */
+    /** Writes the backup as {@link #run(BackupJobState)} does, and keeps no snapshot for another attempt. */
     public BackupOutcome run() throws IOException, BackupConflictException {
-        try (BackupSnapshots own = new BackupSnapshots()) {
+        try (BackupJobState own = new BackupJobState()) {
             return run(own);
         }
     }
@@ -137,7 +137,7 @@ public final class BackupAttempt {
      *     next attempt
      * @throws IllegalStateException if the manifest would be too large; the files are removed
      */
-    public BackupOutcome run(BackupSnapshots kept) throws IOException, BackupConflictException {
+    public BackupOutcome run(BackupJobState kept) throws IOException, BackupConflictException {
         snapshots = kept;
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {

@@ -79,7 +79,7 @@ final class BackupLock {
             BackupContext context,
             JobControl control,
             BackupId id,
-            BackupSnapshots kept,
+            BackupJobState kept,
             LockRecord lockRecord,
             boolean isNew) {
         this.repository = repository;
@@ -102,7 +102,7 @@ final class BackupLock {
             BackupContext context,
             JobControl control,
             BackupId id,
-            BackupSnapshots kept,
+            BackupJobState kept,
             LockRecord fresh)
             throws IOException, BackupConflictException {
         boolean isNew = repository.locks().create(id, fresh);

@@ -32,7 +32,7 @@ final class BackupTables {
     private final TableWriter writer;
     private final AttemptContext attempt;
     private final BackupRequest request;
-    private final BackupSnapshots snapshots;
+    private final BackupJobState snapshots;
     private final JobControl control;
     private final Map<TableName, ManifestTable> done = new HashMap<>();
 

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.create;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
@@ -35,7 +35,7 @@ public record ListedShard(ShardSnapshot snapshot, List<ShardFile> files) {
         for (ShardSnapshot shard : shards) {
             work.add(() -> new ListedShard(shard, shard.files()));
         }
-        return new ShardThreads("list", parallelShards).run(work);
+        return new ParallelCalls("list", parallelShards).run(work);
     }
 
     /**

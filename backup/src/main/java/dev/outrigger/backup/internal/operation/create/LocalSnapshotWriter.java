@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
-import dev.outrigger.backup.internal.operation.create.BackupSnapshots.OpenTable;
+import dev.outrigger.backup.internal.operation.create.BackupJobState.OpenTable;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
@@ -68,7 +68,7 @@ final class ResumedTableVerifier {
                     return intact;
                 }));
         List<Optional<StoredObject>> found =
-                new ShardThreads("verify", attempt.context().parallelShards()).runIo(checks);
+                new ParallelCalls("verify", attempt.context().parallelShards()).runIo(checks);
         if (damaged.get() || !haveIntactPieces(table)) {
             LOG.warn(
                     "Backup {}: table {} is damaged or archived, and written again",
@@ -94,7 +94,7 @@ final class ResumedTableVerifier {
             checks.add(() -> pieces.isUnchanged(shard, readable, control)
                     && pieces.findDamage(shard, isOwn, transferControl).isEmpty());
         }
-        return !new ShardThreads("verify", attempt.context().parallelShards())
+        return !new ParallelCalls("verify", attempt.context().parallelShards())
                 .runIo(checks)
                 .contains(false);
     }

@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
-import dev.outrigger.backup.internal.operation.create.BackupSnapshots.OpenTable;
+import dev.outrigger.backup.internal.operation.create.BackupJobState.OpenTable;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
@@ -70,7 +70,7 @@ public final class RunningTables implements AutoCloseable {
             try {
                 return task.join();
             } catch (OutOfMemoryError e) { // The next attempt may have memory, and continues with what is complete.
-                throw new StoreException(StoreException.Kind.WAIT, ShardThreads.NO_MEMORY, e);
+                throw new StoreException(StoreException.Kind.WAIT, ParallelCalls.NO_MEMORY, e);
             }
         }
     }
@@ -155,7 +155,7 @@ public final class RunningTables implements AutoCloseable {
     }
 
     private boolean hasRoomFor(TableName next) {
-        BackupSnapshots snapshots = attempt.snapshots();
+        BackupJobState snapshots = attempt.snapshots();
         long bytes = running.stream().mapToLong(table -> table.bytes).sum();
         if (bytes >= MAX_BYTES
                 || running.stream().mapToInt(table -> table.shards).sum() >= maxShards) {

@@ -15,7 +15,7 @@ import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.pieces.PieceWriter;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -150,7 +150,7 @@ public final class ShardBackup {
                 return true;
             });
         }
-        new ShardThreads("backup", isOnly && mayRunHere ? 0 : threads).run(work);
+        new ParallelCalls("backup", isOnly && mayRunHere ? 0 : threads).run(work);
     }
 
     /** Prevents further shards from being read. Those that have begun to read run to their end. */

@@ -83,7 +83,7 @@ final class ShardFileSkipping implements FileSkipping {
         Optional<KnownShardUpdate.InBase> inBase = known.get().find(identity.get());
         Optional<FullReadReason> obstacle = tryCopy(file, known.get(), inBase);
         if (obstacle.isPresent()) {
-            boolean isAtRest = immutable.isAtRest(identity.get(), table.survey);
+            boolean isAtRest = immutable.isAtRest(identity.get(), table.idleCheck);
             reading = new Reading(immutable, identity.get(), isAtRest, firstLine);
             return read(obstacle.get());
         }
@@ -120,7 +120,8 @@ final class ShardFileSkipping implements FileSkipping {
             return Optional.of(base.isEmpty() ? FullReadReason.NO_BASE : FullReadReason.UNKNOWN_BASE);
         }
         if (inBase.isEmpty()) {
-            return Optional.of(table.survey.isKnown() ? FullReadReason.UNKNOWN_FILES : FullReadReason.UNKNOWN_WRITERS);
+            return Optional.of(
+                    table.idleCheck.isKnown() ? FullReadReason.UNKNOWN_FILES : FullReadReason.UNKNOWN_WRITERS);
         }
         if (table.hasChanged()) {
             return Optional.of(FullReadReason.CHANGE_RECORD);

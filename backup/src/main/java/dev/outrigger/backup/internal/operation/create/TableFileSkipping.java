@@ -31,7 +31,7 @@ final class TableFileSkipping {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** Shared by all shards, since the check has to inspect each file descriptor of the process. */
-    final IdleFileCheck survey = new IdleFileCheck();
+    final IdleFileCheck idleCheck = new IdleFileCheck();
 
     private final BackupContext context;
     private final BackupRepository repository;

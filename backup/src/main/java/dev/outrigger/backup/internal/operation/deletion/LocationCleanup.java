@@ -134,7 +134,7 @@ public final class LocationCleanup {
 
         private final Optional<BackupId> givenUp;
         private final Set<BackupId> expired;
-        private final RemovalReport report;
+        private final BackupRemoval report;
         private final OrphanFinder owners =
                 new OrphanFinder(repository, context.newToken().hashCode());
         private final Set<BackupId> locked = new HashSet<>();
@@ -146,7 +146,7 @@ public final class LocationCleanup {
         Run(Optional<BackupId> givenUp, Set<BackupId> expired, SweepReadPolicy reading) {
             this.givenUp = givenUp;
             this.expired = expired;
-            this.report = new RemovalReport(context, repository, control, reading);
+            this.report = new BackupRemoval(context, repository, control, reading);
         }
 
         CleanupResult result() throws IOException {

@@ -54,7 +54,7 @@ final class ForeignBackupScan {
     private final BackupContext context;
     private final LineageTracker data;
     private final SharedLineage cluster;
-    private final RecordedRestoreResolver recoveries;
+    private final RecordedRestoreResolver recordedRestores;
     private final Lock lock = new ReentrantLock();
 
     /** Guarded by the lock. */
@@ -68,13 +68,13 @@ final class ForeignBackupScan {
             BackupContext context,
             LineageTracker data,
             SharedLineage cluster,
-            RecordedRestoreResolver recoveries) {
+            RecordedRestoreResolver recordedRestores) {
         this.location = location;
         this.onlyRead = onlyRead;
         this.context = context;
         this.data = data;
         this.cluster = cluster;
-        this.recoveries = recoveries;
+        this.recordedRestores = recordedRestores;
         this.indexed = new IndexedBackups(context.writer());
     }
 
@@ -128,7 +128,7 @@ final class ForeignBackupScan {
         } catch (StoreException e) {
             notHeld = Optional.of(e); // A store that refuses writes must not keep a restored node waiting.
         }
-        List<BackupEntry> restored = recoveries.judge(repository, backups);
+        List<BackupEntry> restored = recordedRestores.judge(repository, backups);
         Optional<PendingAdoption> adoption = data.record().adoption(location);
         if (adoption.isPresent()) {
             adopt(repository, backups, adoption.get(), restored);

@@ -39,7 +39,7 @@ final class LineageState {
     final Map<Location, PendingAdoption> adoptions = new LinkedHashMap<>();
 
     /** The recorded restores, the oldest first. No table is in two of them. */
-    final List<RecordedRestore> recoveries = new ArrayList<>();
+    final List<RecordedRestore> recordedRestores = new ArrayList<>();
 
     LineageState(Lineage lineage) {
         this.lineage = lineage;
@@ -52,14 +52,14 @@ final class LineageState {
         copy.filled.addAll(filled);
         copy.noticeCauses.putAll(noticeCauses);
         copy.adoptions.putAll(adoptions);
-        copy.recoveries.addAll(recoveries);
+        copy.recordedRestores.addAll(recordedRestores);
         return copy;
     }
 
-    void add(RecordedRestore recovery) {
-        recoveries.replaceAll(earlier -> earlier.without(recovery.tables()));
-        recoveries.add(recovery);
-        recoveries.removeIf(each -> each.tables().isEmpty());
+    void add(RecordedRestore recordedRestore) {
+        recordedRestores.replaceAll(earlier -> earlier.without(recordedRestore.tables()));
+        recordedRestores.add(recordedRestore);
+        recordedRestores.removeIf(each -> each.tables().isEmpty());
     }
 
     Optional<NoticeCause> noticeCause(Location location) {
@@ -71,7 +71,7 @@ final class LineageState {
     }
 
     Set<TableName> restoredTables(Predicate<RecordedRestore> counts) {
-        return recoveries.stream()
+        return recordedRestores.stream()
                 .filter(counts)
                 .flatMap(each -> each.tables().stream())
                 .collect(Collectors.toUnmodifiableSet());
@@ -79,7 +79,7 @@ final class LineageState {
 
     /** Tells whether the tool has restored a backup that the node has not found yet, and no location shows that a table is missing. */
     boolean isPresumedRestored() {
-        return recoveries.stream().anyMatch(RecordedRestore::isPresumed)
+        return recordedRestores.stream().anyMatch(RecordedRestore::isPresumed)
                 && isAllThatIsNeeded(restoredTables(each -> each.status() != RecordedRestore.Status.OTHER));
     }
 
@@ -95,9 +95,9 @@ final class LineageState {
                         .filter(due -> due.includes(seen.time()))
                         .isEmpty())
                 .filter(seen -> !isPresumedRestored()
-                        || recoveries.stream()
-                                .noneMatch(recovery ->
-                                        recovery.isPresumed() && !seen.time().isAfter(recovery.time())))
+                        || recordedRestores.stream()
+                                .noneMatch(recordedRestore -> recordedRestore.isPresumed()
+                                        && !seen.time().isAfter(recordedRestore.time())))
                 .toList();
     }
 
@@ -110,7 +110,7 @@ final class LineageState {
                     .strings("filled", JsonSets.sorted(filled))
                     .objects("sightings", List.copyOf(noticeCauses.values()), (fields, each) -> each.write(fields))
                     .objects("adoptions", List.copyOf(adoptions.values()), (fields, each) -> each.write(fields))
-                    .objects("recoveries", recoveries, (fields, each) -> each.write(fields));
+                    .objects("recoveries", recordedRestores, (fields, each) -> each.write(fields));
         });
     }
 
@@ -131,7 +131,7 @@ final class LineageState {
             json.objects("adoptions").stream()
                     .map(PendingAdoption::read)
                     .forEach(each -> read.adoptions.put(each.location(), each));
-            json.objects("recoveries").stream().map(RecordedRestore::read).forEach(read.recoveries::add);
+            json.objects("recoveries").stream().map(RecordedRestore::read).forEach(read.recordedRestores::add);
             return read;
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
             throw new IOException("The list of this node's backups is damaged", e);

@@ -46,16 +46,16 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
             .thenComparing(BETTER);
 
     /** A group of backups with the same writer and hold, of which the notice names the best. It is not a series of incremental backups. */
-    private record Series(Optional<WriterName> writer, Optional<Long> hold) {}
+    private record WriterAndHold(Optional<WriterName> writer, Optional<Long> hold) {}
 
     /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
     static OlderBackups find(
             ReplacementSearch.Catalog catalog, BackupRepository repository, BackupContext context, LineageTracker data)
             throws IOException, RejectedRequestException {
-        Map<Series, BackupEntry> best = new HashMap<>();
-        Map<Series, BackupEntry> widest = new HashMap<>();
+        Map<WriterAndHold, BackupEntry> best = new HashMap<>();
+        Map<WriterAndHold, BackupEntry> widest = new HashMap<>();
         Map<WriterName, NavigableSet<Long>> holds = new HashMap<>();
-        Set<Series> older = new HashSet<>();
+        Set<WriterAndHold> older = new HashSet<>();
         Optional<BackupEntry> own = Optional.empty();
         int unreadable = 0;
         boolean complete = true;
@@ -80,8 +80,8 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
                                 writer.get(),
                                 Holds.read(repository, writer.get()).readOpen());
                     }
-                    Series series =
-                            new Series(writer, writer.map(holds::get).map(held -> held.ceiling(backup.sequence())));
+                    WriterAndHold series = new WriterAndHold(
+                            writer, writer.map(holds::get).map(held -> held.ceiling(backup.sequence())));
                     if (data.isOlder(backup)) {
                         older.add(series);
                     }
@@ -108,7 +108,8 @@ record OlderBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own, int u
     }
 
     /** Returns the best backup of each group, and also the one with the most tables if it has tables that the best one lacks. */
-    private static List<BackupEntry> named(Map<Series, BackupEntry> best, Map<Series, BackupEntry> widest) {
+    private static List<BackupEntry> named(
+            Map<WriterAndHold, BackupEntry> best, Map<WriterAndHold, BackupEntry> widest) {
         widest.entrySet()
                 .removeIf(wide -> !best.containsKey(wide.getKey())
                         || Set.copyOf(best.get(wide.getKey()).tables())

@@ -77,9 +77,9 @@ final class RecordedRestoreResolver {
                 ? isLost.test(backup)
                 : data.newData().state().isPresent();
         data.change(next -> {
-            next.recoveries.removeIf(each -> (adopts && isReal.test(each))
+            next.recordedRestores.removeIf(each -> (adopts && isReal.test(each))
                     || (restored.containsKey(each) && !mayCountLater.test(restored.get(each))));
-            next.recoveries.replaceAll(each -> restored.containsKey(each)
+            next.recordedRestores.replaceAll(each -> restored.containsKey(each)
                     ? each.with(Optional.of(repository.location()), isReal.test(each) ? Status.REAL : Status.OTHER)
                     : each);
         });
@@ -100,7 +100,7 @@ final class RecordedRestoreResolver {
         }
         Instant until = latest(Stream.concat(
                 real.stream().map(BackupEntry::time),
-                record.recoveries.stream().filter(isReal).map(RecordedRestore::time)));
+                record.recordedRestores.stream().filter(isReal).map(RecordedRestore::time)));
         data.change(next -> locations.forEach(
                 location -> next.adoptions.put(location, new PendingAdoption(location, until, back, wholeAt))));
         return true;
@@ -113,35 +113,38 @@ final class RecordedRestoreResolver {
     private Map<RecordedRestore, BackupEntry> find(BackupRepository repository, List<BackupEntry> known)
             throws IOException {
         Map<RecordedRestore, BackupEntry> found = new LinkedHashMap<>();
-        for (RecordedRestore recovery : data.record().recoveries) {
-            if (recovery.location().map(repository.location()::equals).orElse(true)) {
+        for (RecordedRestore recordedRestore : data.record().recordedRestores) {
+            if (recordedRestore.location().map(repository.location()::equals).orElse(true)) {
                 try {
-                    find(repository, recovery, known).ifPresent(backup -> found.put(recovery, backup));
+                    find(repository, recordedRestore, known).ifPresent(backup -> found.put(recordedRestore, backup));
                 } catch (BadManifestException e) {
                     // The next process may have the right key, and the check of the upkeep tells operators.
-                    LOG.debug("The manifest of the restored backup {} cannot be read", recovery.backup(), e);
+                    LOG.debug("The manifest of the restored backup {} cannot be read", recordedRestore.backup(), e);
                 }
             }
         }
         return found;
     }
 
-    private Optional<BackupEntry> find(BackupRepository repository, RecordedRestore recovery, List<BackupEntry> known)
+    private Optional<BackupEntry> find(
+            BackupRepository repository, RecordedRestore recordedRestore, List<BackupEntry> known)
             throws IOException, BadManifestException {
-        Optional<BackupEntry> backup = read(repository, recovery.backup(), known)
-                .filter(found -> recovery.backupTime().map(found.time()::equals).orElse(true));
-        if (backup.isPresent() && recovery.location().isEmpty()) {
-            withdrawDrops(repository, recovery);
-        } else if (backup.isEmpty() && recovery.isPresumed()) {
-            Set<Location> searched = absent.computeIfAbsent(recovery.backup(), first -> ConcurrentHashMap.newKeySet());
+        Optional<BackupEntry> backup = read(repository, recordedRestore.backup(), known)
+                .filter(found ->
+                        recordedRestore.backupTime().map(found.time()::equals).orElse(true));
+        if (backup.isPresent() && recordedRestore.location().isEmpty()) {
+            withdrawDrops(repository, recordedRestore);
+        } else if (backup.isEmpty() && recordedRestore.isPresumed()) {
+            Set<Location> searched =
+                    absent.computeIfAbsent(recordedRestore.backup(), first -> ConcurrentHashMap.newKeySet());
             searched.add(repository.location());
             if (searched.containsAll(locations)) {
                 // The tool has used a location that the node does not know, or that is not mounted yet.
                 if (data.record().isPresumedRestored()) {
                     data.newData().end();
                 }
-                data.change(next -> next.recoveries.replaceAll(
-                        each -> each.equals(recovery) ? each.with(Optional.empty(), Status.OTHER) : each));
+                data.change(next -> next.recordedRestores.replaceAll(
+                        each -> each.equals(recordedRestore) ? each.with(Optional.empty(), Status.OTHER) : each));
             }
         }
         return backup;
@@ -159,9 +162,9 @@ final class RecordedRestoreResolver {
     }
 
     /** Removes the "dropped" marks of the restored tables. The node does this because the tool writes nothing to a location. */
-    private void withdrawDrops(BackupRepository repository, RecordedRestore recovery) throws IOException {
+    private void withdrawDrops(BackupRepository repository, RecordedRestore recordedRestore) throws IOException {
         if (!onlyRead.test(repository.location())) {
-            DroppedTables.remove(repository, writer, recovery.tables());
+            DroppedTables.remove(repository, writer, recordedRestore.tables());
         }
     }
 }

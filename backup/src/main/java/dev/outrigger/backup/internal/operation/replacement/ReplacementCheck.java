@@ -34,7 +34,7 @@ public final class ReplacementCheck implements NotifyingCheck {
 
     /** Called when the replacement notice may have changed. */
     public synchronized void update() {
-        boolean fails = search.note().flatMap(ReplacementNotice::own).isPresent();
+        boolean fails = search.notice().flatMap(ReplacementNotice::own).isPresent();
         if (fails != failed) {
             failed = fails;
             onChange.run();
@@ -48,7 +48,7 @@ public final class ReplacementCheck implements NotifyingCheck {
         HealthResult passing = unsearched.isEmpty()
                 ? HealthResult.healthy()
                 : HealthResult.healthy().withDetail("notes", String.join(" ", unsearched));
-        return search.note()
+        return search.notice()
                 .filter(found -> found.own().isPresent())
                 .map(found -> HealthResult.unhealthy(found.cause()).withAction(found.remedy()))
                 .orElse(passing);

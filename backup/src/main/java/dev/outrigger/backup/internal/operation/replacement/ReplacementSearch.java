@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * Looks for the backups that a replacement node may need, and keeps its notice up to date. A location is searched on a thread of its own, which ends
- * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #noteBeforeBackup} and {@link #close} block.
+ * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #noticeBeforeBackup} and {@link #close} block.
  */
 public final class ReplacementSearch {
 
@@ -70,7 +70,7 @@ public final class ReplacementSearch {
     }
 
     /** Returns the replacement notice, based on the locations that have been searched so far. */
-    public Optional<ReplacementNotice> note() {
+    public Optional<ReplacementNotice> notice() {
         List<OlderBackups> listed = searches.stream()
                 .filter(search -> search.state().isPresent())
                 .flatMap(search -> search.found.stream())
@@ -80,10 +80,10 @@ public final class ReplacementSearch {
 
     /** Logs the replacement notice if it is new, or has another cause. */
     public void logNotice() {
-        Optional<ReplacementNotice> note = note();
-        Optional<Doubt> cause = note.map(ReplacementNotice::doubt);
+        Optional<ReplacementNotice> notice = notice();
+        Optional<Doubt> cause = notice.map(ReplacementNotice::doubt);
         if (!logged.getAndSet(cause).equals(cause)) {
-            note.ifPresent(shown -> shown.headline()
+            notice.ifPresent(shown -> shown.headline()
                     .ifPresentOrElse(
                             headline -> LOG.warn("{}. {}", headline, shown.message()),
                             () -> LOG.info("{}", shown.message())));
@@ -105,7 +105,7 @@ public final class ReplacementSearch {
      *
      * @throws IOException if the location of the backup cannot be searched now
      */
-    public Optional<ReplacementNotice> noteBeforeBackup(Location target) throws IOException {
+    public Optional<ReplacementNotice> noticeBeforeBackup(Location target) throws IOException {
         startIfDue();
         BackgroundCall.join(calls(this::lacksResult), FIRST_SEARCH_TIMEOUT);
         for (Search search : searches) {
@@ -118,7 +118,7 @@ public final class ReplacementSearch {
                 }
             }
         }
-        return note();
+        return notice();
     }
 
     private List<BackgroundCall<Long>> calls(Predicate<Search> which) {

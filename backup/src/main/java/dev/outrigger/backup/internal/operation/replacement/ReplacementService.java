@@ -39,7 +39,7 @@ public final class ReplacementService {
     private final SharedLineage cluster;
     private final BackupContext context;
     private final Repositories repositories;
-    private final RecordedRestoreResolver recoveries;
+    private final RecordedRestoreResolver recordedRestores;
     private final Map<Location, ForeignBackupScan> reviews = new LinkedHashMap<>();
 
     private volatile Runnable listener = () -> {};
@@ -62,12 +62,12 @@ public final class ReplacementService {
         this.cluster = cluster;
         this.context = context;
         this.repositories = repositories;
-        this.recoveries = new RecordedRestoreResolver(data, context.writer(), locations, onlyRead);
+        this.recordedRestores = new RecordedRestoreResolver(data, context.writer(), locations, onlyRead);
         this.process = context.newToken();
         for (Location location : locations) {
             reviews.put(
                     location,
-                    new ForeignBackupScan(location, onlyRead.test(location), context, data, cluster, recoveries));
+                    new ForeignBackupScan(location, onlyRead.test(location), context, data, cluster, recordedRestores));
         }
     }
 
@@ -145,7 +145,7 @@ public final class ReplacementService {
     /** Called before a rule is applied, which must know what was adopted and what other members have made. */
     public void beforeRule(BackupRepository repository) throws IOException {
         LineageState record = data.record();
-        if (record.adoption(repository.location()).isPresent() || !record.recoveries.isEmpty()) {
+        if (record.adoption(repository.location()).isPresent() || !record.recordedRestores.isEmpty()) {
             try {
                 review(repository, false);
             } catch (StoreFullException e) {
@@ -184,7 +184,7 @@ public final class ReplacementService {
 
     /** Takes over what the backup tool has restored. Called once, before the node takes requests. */
     public void restoredByTool(ToolRestores restores) {
-        List<RecordedRestore> found = restores.recoveries();
+        List<RecordedRestore> found = restores.recordedRestores();
         if (found.isEmpty()) {
             return;
         }
@@ -192,7 +192,7 @@ public final class ReplacementService {
         try {
             data.save();
             data.newData().update(ReplacementState::withoutRestored);
-            restores.forgetRecoveries();
+            restores.forgetRestores();
         } catch (IOException e) {
             LOG.debug("The next start takes over the restores of the backup tool again", e);
         }
@@ -206,7 +206,7 @@ public final class ReplacementService {
                 backup, Optional.of(source), Optional.empty(), back, now(), RecordedRestore.Status.OTHER)));
         try (BackupRepository repository = repositories.open(source)) {
             if (!reviews.containsKey(source)) {
-                recoveries.judge(repository, List.of());
+                recordedRestores.judge(repository, List.of());
             }
             review(repository, false);
         } catch (IOException | RejectedRequestException e) {
@@ -250,7 +250,7 @@ public final class ReplacementService {
         Instant now = now();
         data.change(next -> {
             locations().forEach(location -> next.adoptions.put(location, PendingAdoption.byDismissal(location, now)));
-            next.recoveries.clear();
+            next.recordedRestores.clear();
         });
         data.newData().end();
         changed();

@@ -42,7 +42,7 @@ public final class RestoreWait {
     private final Path file;
     private final ReplacementService replacement;
     private final ReplacementSearch search;
-    private final JobRestrictions safeguards;
+    private final JobRestrictions restrictions;
 
     /** Whether all locations were found to have no backups of the own writer. Guarded by this. */
     private boolean searched;
@@ -51,18 +51,18 @@ public final class RestoreWait {
     private Optional<String> reason = Optional.empty();
 
     private RestoreWait(
-            Path file, ReplacementService replacement, ReplacementSearch search, JobRestrictions safeguards) {
+            Path file, ReplacementService replacement, ReplacementSearch search, JobRestrictions restrictions) {
         this.file = file;
         this.replacement = replacement;
         this.search = search;
-        this.safeguards = safeguards;
+        this.restrictions = restrictions;
         this.searched = replacement.state().filter(this::isRecorded).isPresent();
     }
 
     /** Begins the wait, unless it has ended. */
     public static RestoreWait open(
-            Path directory, ReplacementService replacement, ReplacementSearch search, JobRestrictions safeguards) {
-        RestoreWait wait = new RestoreWait(directory.resolve(NAME), replacement, search, safeguards);
+            Path directory, ReplacementService replacement, ReplacementSearch search, JobRestrictions restrictions) {
+        RestoreWait wait = new RestoreWait(directory.resolve(NAME), replacement, search, restrictions);
         wait.update();
         return wait;
     }
@@ -85,7 +85,7 @@ public final class RestoreWait {
     public synchronized boolean update() {
         Optional<String> before = reason;
         reason = replacement.data().awaitingRestore().flatMap(state -> whyWait(state.since()));
-        safeguards.waitForRestore(reason.isPresent());
+        restrictions.waitForRestore(reason.isPresent());
         if (!reason.equals(before)) {
             reason.ifPresentOrElse(gate::close, gate::open);
         }
@@ -95,10 +95,10 @@ public final class RestoreWait {
     private Optional<String> whyWait(Instant since) {
         // Read this before the notice, since a search publishes its notice before it reports its end.
         List<String> unsearched = search.unsearched();
-        Optional<ReplacementNotice> note = search.note().filter(found -> found.doubt() == Doubt.NEW_DATA);
-        if (note.isPresent()) {
+        Optional<ReplacementNotice> notice = search.notice().filter(found -> found.doubt() == Doubt.NEW_DATA);
+        if (notice.isPresent()) {
             record(false, since);
-            return Optional.of(Sentences.join(note.get().cause(), note.get().remedy()));
+            return Optional.of(Sentences.join(notice.get().cause(), notice.get().remedy()));
         }
         if (searched || unsearched.isEmpty()) {
             record(true, since);

@@ -164,7 +164,7 @@ public final class ToolRestores {
     }
 
     /** Returns the restores that may end the replacement notice, the oldest first. */
-    List<RecordedRestore> recoveries() {
+    List<RecordedRestore> recordedRestores() {
         return state.unsettled().stream()
                 .map(restore -> new RecordedRestore(
                         restore.backup(),
@@ -178,7 +178,7 @@ public final class ToolRestores {
                 .toList();
     }
 
-    void forgetRecoveries() throws IOException {
+    void forgetRestores() throws IOException {
         update(saved -> saved.withUnsettled(List.of()));
     }
 

@@ -90,7 +90,7 @@ public final class MemberRestore {
     private void runOrFail(Staging key, String what, Step step) throws IOException {
         try {
             step.run();
-        } catch (FileInDoubtException e) {
+        } catch (UnreadableBackupFileException e) {
             if (!e.isPermanent()) {
                 throw e;
             }

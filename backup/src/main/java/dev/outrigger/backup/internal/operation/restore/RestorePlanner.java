@@ -9,8 +9,8 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.repository.ArchivedPieceCheck;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ColdStoragePieces;
 import dev.outrigger.backup.internal.repository.DataFiles;
 import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -329,7 +329,7 @@ public final class RestorePlanner {
 
     private void requirePieces(RestoreRequest request, SeriesId series, List<ManifestShard> shards)
             throws IOException, RejectedRequestException {
-        ColdStoragePieces archived = repository.archivedPieces();
+        ArchivedPieceCheck archived = repository.archivedPieces();
         List<Series.DamagedShard> damage = new CopyOnWriteArrayList<>();
         repository
                 .requests()

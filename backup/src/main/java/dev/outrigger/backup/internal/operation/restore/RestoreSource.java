@@ -93,7 +93,7 @@ record RestoreSource(RestoreContext context, BackupRepository repository, Backup
             return failure;
         }
         report(file, failure.damage());
-        return new FileInDoubtException(backup, file, failure);
+        return new UnreadableBackupFileException(backup, file, failure);
     }
 
     private void report(BackupFile file, Damage damage) throws IOException, BadManifestException {

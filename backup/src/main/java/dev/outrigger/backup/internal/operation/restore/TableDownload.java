@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.operation.restore;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;
@@ -92,7 +92,7 @@ public final class TableDownload {
                 return true;
             });
         }
-        new ShardThreads("restore", threads(shards.size())).run(work);
+        new ParallelCalls("restore", threads(shards.size())).run(work);
     }
 
     /** Returns one thread more if there are many shards: at the end of each, a thread waits for the disk. */

@@ -69,7 +69,7 @@ public final class TableTestRestore {
         Retries.Condition priority = context.priority().giveWay(control);
         try (priority) {
             return shards.isEmpty() || rehearse(table, shards);
-        } catch (FileInDoubtException e) {
+        } catch (UnreadableBackupFileException e) {
             throw failed(e.describe());
         } catch (StoreException e) {
             if (!e.isPermanent()) {

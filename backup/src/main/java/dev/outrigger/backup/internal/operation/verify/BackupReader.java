@@ -16,8 +16,8 @@ import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
@@ -146,7 +146,7 @@ public final class BackupReader {
                 }
             });
         }
-        List<DamagedFile> damaged = new ShardThreads("verify", parallelShards)
+        List<DamagedFile> damaged = new ParallelCalls("verify", parallelShards)
                 .runIo(work).stream().flatMap(Optional::stream).toList();
         if (!damaged.isEmpty() && !manifests.existing(manifest.id()).equals(manifest)) {
             // The backup was deleted meanwhile, so missing files are no damage.

@@ -42,7 +42,7 @@ final class SharedPieceDamage {
 
     private final Map<PieceName, Damage> byPiece = new HashMap<>();
 
-    private final Set<PieceGroupId> runs = new HashSet<>();
+    private final Set<PieceGroupId> groups = new HashSet<>();
 
     /** Present if the search also compares all piece lists with a listing of the pieces. */
     private Optional<PieceStore.Check> listing = Optional.empty();
@@ -57,7 +57,7 @@ final class SharedPieceDamage {
     void add(Damage damage) {
         damage.piece().ifPresent(piece -> {
             byPiece.put(piece, damage);
-            runs.add(piece.run());
+            groups.add(piece.group());
         });
     }
 
@@ -131,7 +131,7 @@ final class SharedPieceDamage {
         List<ManifestShard> suspects = backup.shards()
                 .filter(shard -> listing.isPresent()
                         || !Collections.disjoint(
-                                runs, shard.pieces().orElseThrow().runs()))
+                                groups, shard.pieces().orElseThrow().groups()))
                 .toList();
         return repository
                 .requests()

@@ -31,7 +31,7 @@ public final class StoreWaitTracker {
     private final LongSupplier nanoTime;
     private final TransferSlot slot;
     private final Runnable changed;
-    private final Optional<ShardThreads.Scheduler> scheduler;
+    private final Optional<ParallelCalls.Scheduler> scheduler;
     private final AtomicInteger openCalls = new AtomicInteger();
     private final AtomicInteger queuedThreads = new AtomicInteger();
     private final AtomicBoolean failing = new AtomicBoolean();
@@ -60,19 +60,19 @@ public final class StoreWaitTracker {
     }
 
     private StoreWaitTracker(
-            LongSupplier nanoTime, TransferSlot slot, Runnable changed, Optional<ShardThreads.Scheduler> scheduler) {
+            LongSupplier nanoTime, TransferSlot slot, Runnable changed, Optional<ParallelCalls.Scheduler> scheduler) {
         this.nanoTime = nanoTime;
         this.slot = slot;
         this.changed = changed;
         this.scheduler = scheduler;
     }
 
-    /** Returns a tracker for simulated work, whose {@link ShardThreads} start no thread themselves. */
-    public static StoreWaitTracker scheduledBy(ShardThreads.Scheduler scheduler) {
+    /** Returns a tracker for simulated work, whose {@link ParallelCalls} start no thread themselves. */
+    public static StoreWaitTracker scheduledBy(ParallelCalls.Scheduler scheduler) {
         return new StoreWaitTracker(() -> 0, new TransferSlot(), () -> {}, Optional.of(scheduler));
     }
 
-    public Optional<ShardThreads.Scheduler> scheduler() {
+    public Optional<ParallelCalls.Scheduler> scheduler() {
         return scheduler;
     }
 

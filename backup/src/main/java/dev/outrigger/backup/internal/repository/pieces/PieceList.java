@@ -43,7 +43,7 @@ public final class PieceList implements Closeable {
 
     private final BackupFile file;
     private final ShardPieces expected;
-    private final Set<PieceGroupId> runs;
+    private final Set<PieceGroupId> groups;
     private final IoCall<InputStream> source;
     private final long size;
     private final MessageDigest hash = Digests.sha256();
@@ -56,7 +56,7 @@ public final class PieceList implements Closeable {
     private PieceList(ManifestShard shard, long size, IoCall<InputStream> source) {
         this.file = shard.file();
         this.expected = shard.pieces().orElseThrow();
-        this.runs = Set.copyOf(expected.runs());
+        this.groups = Set.copyOf(expected.groups());
         this.size = size;
         this.source = source;
     }
@@ -192,7 +192,7 @@ public final class PieceList implements Closeable {
         }
         PieceName name = piece.name();
         if (!name.series().equals(expected.series())
-                || !runs.contains(name.run())
+                || !groups.contains(name.group())
                 || name.encrypted() != file.recipients().encrypt()) {
             throw new CorruptArchiveException(Damage.corrupt(
                     file.name(), "names " + name + ", which does not belong to this backup according to the manifest"));

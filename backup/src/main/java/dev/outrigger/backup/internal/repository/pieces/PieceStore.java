@@ -136,7 +136,7 @@ public final class PieceStore {
 
     /** Tells whether the list of a shard is intact, and each of its pieces is still the object that was written, and can be read now. */
     public boolean isUnchanged(ManifestShard shard, PieceListing readable, JobControl control) throws IOException {
-        ListedPieces listed = listed(readable);
+        UnchangedPieceLookup listed = listed(readable);
         Check check = piece -> {
             control.throwIfStopped();
             return listed.confirm(piece)
@@ -147,8 +147,8 @@ public final class PieceStore {
         return findDamage(shard, check).isEmpty();
     }
 
-    ListedPieces listed(PieceListing readable) {
-        return new ListedPieces(store, readable);
+    UnchangedPieceLookup listed(PieceListing readable) {
+        return new UnchangedPieceLookup(store, readable);
     }
 
     Optional<ObjectStatus> status(Piece piece) throws IOException {

@@ -50,7 +50,7 @@ public final class PieceWriter implements Closeable {
     private final PieceUploads uploads;
     private final Spool list;
     private final MessageDigest listHash = Digests.sha256();
-    private final Set<PieceGroupId> runs = new LinkedHashSet<>();
+    private final Set<PieceGroupId> groups = new LinkedHashSet<>();
 
     /** The piece that is being read. */
     private PieceBuffer buffer;
@@ -103,7 +103,7 @@ public final class PieceWriter implements Closeable {
     public ArchiveSummary write(Optional<ManifestShard> earlier, PieceListing readable, long tarBytes, Tar tar)
             throws IOException, InterruptedException {
         Path spoolDirectory = context.pieces().spoolDirectory();
-        ListedPieces listed = store.listed(readable);
+        UnchangedPieceLookup listed = store.listed(readable);
         try (BasePieceIndex base = new BasePieceIndex(spoolDirectory, workers.reuseLimit())) {
             if (earlier.isPresent()) {
                 load(base, earlier.get());
@@ -142,7 +142,7 @@ public final class PieceWriter implements Closeable {
         }
     }
 
-    private TarSink sink(BasePieceIndex base, ListedPieces listed, long tarBytes, Tar tar) {
+    private TarSink sink(BasePieceIndex base, UnchangedPieceLookup listed, long tarBytes, Tar tar) {
         Mac ids = store.ids(first.series());
         PieceCutter.Receiver receiver = new PieceCutter.Receiver() {
             @Override
@@ -167,7 +167,7 @@ public final class PieceWriter implements Closeable {
         return new PieceCutter(receiver, context.pieces().maxPieceBytes(), tarBytes);
     }
 
-    private void add(Sha256 id, BasePieceIndex base, ListedPieces listed) throws IOException {
+    private void add(Sha256 id, BasePieceIndex base, UnchangedPieceLookup listed) throws IOException {
         PieceBuffer next = workers.newBuffer();
         Optional<Piece> known = base.find(id, buffer.length());
         if (known.isEmpty()) {
@@ -213,9 +213,9 @@ public final class PieceWriter implements Closeable {
             byte[] line = piece.line();
             list.append(line);
             listHash.update(line);
-            runs.add(piece.name().run());
+            groups.add(piece.name().group());
             bytes += piece.bytes();
-            addedBytes += piece.name().run().equals(first.run()) ? piece.bytes() : 0;
+            addedBytes += piece.name().group().equals(first.group()) ? piece.bytes() : 0;
         }
     }
 
@@ -231,7 +231,7 @@ public final class PieceWriter implements Closeable {
 
     /** Returns what the manifest says about the list, after the tar has ended. */
     public ShardPieces pieces() {
-        return new ShardPieces(first.series(), List.copyOf(runs), bytes, addedBytes);
+        return new ShardPieces(first.series(), List.copyOf(groups), bytes, addedBytes);
     }
 
     /**

@@ -19,7 +19,7 @@ final class SkippedFilePieces {
     private static final int BATCH_LINES = 256;
 
     private final BasePieceIndex base;
-    private final ListedPieces listed;
+    private final UnchangedPieceLookup listed;
     private final BasePieceCheck check;
     private final Executor requests;
     private final JobControl control;
@@ -31,7 +31,11 @@ final class SkippedFilePieces {
     }
 
     SkippedFilePieces(
-            BasePieceIndex base, ListedPieces listed, BasePieceCheck check, Executor requests, JobControl control) {
+            BasePieceIndex base,
+            UnchangedPieceLookup listed,
+            BasePieceCheck check,
+            Executor requests,
+            JobControl control) {
         this.base = base;
         this.listed = listed;
         this.check = check;

@@ -19,13 +19,13 @@ import java.util.Set;
  * @param policies at most one for each location
  * @param pauseSet whether the settings of the backups stop all schedules and retention rules
  * @param ofOperator tells what an operator's settings have changed, if they have changed a policy
- * @param safeguards what the settings of the sidecar, or the wait for a restore, forbid
+ * @param restrictions what the settings of the sidecar, or the wait for a restore, forbid
  */
 public record BackupPolicies(
         List<BackupPolicy> policies,
         boolean pauseSet,
         Optional<ForgottenSettingGuard> ofOperator,
-        JobRestrictions safeguards) {
+        JobRestrictions restrictions) {
 
     /** Tells people of the pause. */
     public static final String PAUSED =
@@ -56,11 +56,11 @@ public record BackupPolicies(
 
     /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the restrictions change. */
     public boolean paused() {
-        return isPausedByOperator() || safeguards.waitsForRestore();
+        return isPausedByOperator() || restrictions.waitsForRestore();
     }
 
     private boolean isPausedByOperator() {
-        return pauseSet || safeguards.active().pause();
+        return pauseSet || restrictions.active().pause();
     }
 
     /** Tells people why backups are {@link #paused}. */
@@ -74,7 +74,7 @@ public record BackupPolicies(
     private Optional<String> suspension() {
         return paused()
                 ? Optional.of("backups are paused")
-                : safeguards.active().retentionStop();
+                : restrictions.active().retentionStop();
     }
 
     /** Returns the warning of a cleanup while no retention rule deletes. */
@@ -102,8 +102,8 @@ public record BackupPolicies(
     public Optional<ForgottenSettingGuard> keepSettings(Location location) {
         return at(location)
                 .map(policy -> ofOperator.orElseGet(() -> ForgottenSettingGuard.unchanged(policy)))
-                .map(settings ->
-                        settings.withSidecar(safeguards.active().inEffect().map(used -> used.at(location.toString()))));
+                .map(settings -> settings.withSidecar(
+                        restrictions.active().inEffect().map(used -> used.at(location.toString()))));
     }
 
     /** Returns the {@link #keepSettings} if they may be recorded and applied now. A pause records nothing, so an operator can try settings out. */

@@ -50,13 +50,14 @@ public record IdleWriterCheck(BackupRepository repository, BackupId backup) {
     /** Tells whether the backup has written a piece after a time. The lock file is written only between tables, and one table can take days. */
     private boolean hasPieceAfter(SeriesId series, Instant limit) throws IOException {
         PieceStore pieces = repository.pieces();
-        Map<PieceGroupId, PieceName> lastOfRuns = new LinkedHashMap<>();
+        Map<PieceGroupId, PieceName> lastOfGroups = new LinkedHashMap<>();
         pieces.forEach(List.of(series), (name, bytes) -> {
             if (name.writer().equals(backup)) {
-                lastOfRuns.merge(name.run(), name, BinaryOperator.maxBy(Comparator.comparingLong(PieceName::number)));
+                lastOfGroups.merge(
+                        name.group(), name, BinaryOperator.maxBy(Comparator.comparingLong(PieceName::number)));
             }
         });
-        for (PieceName last : lastOfRuns.values()) {
+        for (PieceName last : lastOfGroups.values()) {
             if (pieces.modifiedAt(last).filter(limit::isBefore).isPresent()) {
                 return true;
             }

@@ -25,11 +25,11 @@ final class PieceBitSet {
     private long to;
 
     /** A block of 64 pieces of a piece group. A list is untrusted input, so the memory must not depend on how large a piece number is. */
-    private record Block(long run, long index) {
+    private record Block(long group, long index) {
 
         static Block of(PieceName piece) {
             // Twelve letters and digits fit into 63 bits.
-            return new Block(Long.parseLong(piece.run().value(), Character.MAX_RADIX), piece.number() / Long.SIZE);
+            return new Block(Long.parseLong(piece.group().value(), Character.MAX_RADIX), piece.number() / Long.SIZE);
         }
     }
 
@@ -63,7 +63,7 @@ final class PieceBitSet {
     }
 
     private boolean covers(Block block) {
-        long place = mix(mix(block.run() ^ seed) + block.index()) >>> 2;
+        long place = mix(mix(block.group() ^ seed) + block.index()) >>> 2;
         return from <= place && place < to;
     }
 

@@ -41,7 +41,7 @@ public final class SeriesChoice {
     private static final int MAX_SEARCHED = 200;
 
     /** This many piece groups, over all shards, take 3 MB of a manifest. Each backup can add one for each shard. */
-    static final long MAX_RUNS = 200_000;
+    static final long MAX_GROUPS = 200_000;
 
     private final BackupContext context;
     private final BackupRepository repository;
@@ -187,7 +187,7 @@ public final class SeriesChoice {
         if (!newest.recipients().equals(repository.files().recipients())) {
             return Optional.of("has other recipients");
         }
-        if (newest.runs().count() > MAX_RUNS) {
+        if (newest.groups().count() > MAX_GROUPS) {
             return Optional.of("would make the manifest too long");
         }
         // An older release may have freed the id. A paused sweep could then take the new pieces for those of the

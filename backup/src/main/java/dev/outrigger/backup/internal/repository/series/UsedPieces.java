@@ -43,10 +43,10 @@ final class UsedPieces {
     private final Map<SeriesId, SeriesUse> uses = new LinkedHashMap<>();
 
     /** The piece groups that the manifests name. */
-    private final ApproximateSet runs;
+    private final ApproximateSet groups;
 
     /** The piece groups of the lists that could not be read. */
-    private final ApproximateSet wholeRuns;
+    private final ApproximateSet wholeGroups;
 
     /** The series whose lists are read. In the others, all named piece groups stay whole. */
     private final Set<SeriesId> marked = new HashSet<>();
@@ -63,14 +63,14 @@ final class UsedPieces {
         this.entries = entries;
         this.repository = repository;
         this.control = control;
-        this.runs = new ApproximateSet(seed);
-        this.wholeRuns = new ApproximateSet(seed);
+        this.groups = new ApproximateSet(seed);
+        this.wholeGroups = new ApproximateSet(seed);
     }
 
     /** Adds the manifest or tombstone of a member. */
     void add(SeriesMarkName.Member member, Manifest decided) {
         if (decided.status().isBackup()) {
-            decided.runs().forEach(run -> runs.add(run.value()));
+            decided.groups().forEach(group -> groups.add(group.value()));
             if (decided.series().equals(Optional.of(member.series()))) { // It may have begun again in another one.
                 useOf(member).addBackup(decided);
             }
@@ -135,7 +135,7 @@ final class UsedPieces {
     }
 
     private void keepWhole(SeriesId series, ShardList unread, String reason) {
-        unread.shard().pieces().orElseThrow().runs().forEach(run -> wholeRuns.add(run.value()));
+        unread.shard().pieces().orElseThrow().groups().forEach(group -> wholeGroups.add(group.value()));
         if (withUnreadList.add(unread.backup())) {
             control.log("some piece groups of series " + series + " stay whole: a piece list of backup "
                     + unread.backup().clientId() + " is unusable (" + reason
@@ -164,10 +164,10 @@ final class UsedPieces {
 
     /** Returns false only if no backup can use a piece that the marks cover. */
     boolean mayBeUsed(PieceName piece, PieceBitSet marks) {
-        String run = piece.run().value();
+        String group = piece.group().value();
         return marked.contains(piece.series())
-                ? marks.contains(piece) || wholeRuns.mayContain(run)
-                : runs.mayContain(run);
+                ? marks.contains(piece) || wholeGroups.mayContain(group)
+                : groups.mayContain(group);
     }
 
     /** Returns the series of which each list was read. */

@@ -179,7 +179,7 @@ class ClusterTableBackupTest {
 
         fixture.coordinator(FaultInjector.none()).run();
 
-        assertThat(fixture.backup.manifest().orElseThrow().runs().map(PieceGroupId::value))
+        assertThat(fixture.backup.manifest().orElseThrow().groups().map(PieceGroupId::value))
                 .hasSize(4)
                 .noneMatch(run -> written.get(0).value().contains(run))
                 .anyMatch(run -> written.get(1).value().contains(run));

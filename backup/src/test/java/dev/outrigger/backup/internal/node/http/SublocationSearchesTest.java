@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.StoreChecks;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
+import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -37,7 +37,7 @@ class SublocationSearchesTest {
                     any -> {},
                     "n1",
                     false,
-                    new StoreChecks(System::nanoTime),
+                    new TimedStoreCalls(System::nanoTime),
                     1),
             () -> time.toNanos(),
             begun::add);

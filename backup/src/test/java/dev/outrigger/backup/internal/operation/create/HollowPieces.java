@@ -29,7 +29,7 @@ final class HollowPieces {
     }
 
     boolean has(PieceName name) {
-        return runs.get(name.runPrefix()).lengths[(int) name.number()] > 0;
+        return runs.get(name.groupPrefix()).lengths[(int) name.number()] > 0;
     }
 
     /** Returns a store whose pieces are these. */
@@ -53,7 +53,7 @@ final class HollowPieces {
         if (piece.isEmpty()) {
             return call(others, method, arguments);
         }
-        Run run = runs.computeIfAbsent(piece.get().runPrefix(), any -> new Run(piece.get()));
+        Run run = runs.computeIfAbsent(piece.get().groupPrefix(), any -> new Run(piece.get()));
         int number = (int) piece.get().number();
         return switch (method.getName()) {
             case "putPiece" -> run.set(number, ((ChunkedBytes) arguments[1]).length());

@@ -12,8 +12,8 @@ import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -118,13 +118,13 @@ final class SmallTables implements BackupSource {
     }
 
     BackupOutcome backUp(String id) throws Exception {
-        try (BackupSnapshots snapshots = new BackupSnapshots()) {
+        try (BackupJobState snapshots = new BackupJobState()) {
             return backUp(id, snapshots);
         }
     }
 
     /** Runs an attempt on a thread for which the rounds of requests wait. */
-    BackupOutcome backUp(String id, BackupSnapshots kept) throws Exception {
+    BackupOutcome backUp(String id, BackupJobState kept) throws Exception {
         BackupRequest request = new BackupRequest(
                 new BackupId(id), TestRepository.MEMORY, List.of(), id, Instant.EPOCH, Optional.of(TestLocation.RULE));
         BackupAttempt attempt = new BackupAttempt(
@@ -137,7 +137,7 @@ final class SmallTables implements BackupSource {
                 control);
         Callable<BackupOutcome> job = () -> attempt.run(kept);
         callers.clear();
-        return new ShardThreads("job", 1).run(List.of(job)).get(0);
+        return new ParallelCalls("job", 1).run(List.of(job)).get(0);
     }
 
     @Override

@@ -149,7 +149,7 @@ class TerabytesTest {
             StoreCapabilities capabilities = new StoreCapabilities(true, true);
             BackupAttempt attempt = new BackupAttempt(
                     context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE);
-            try (BackupSnapshots snapshots = new BackupSnapshots()) {
+            try (BackupJobState snapshots = new BackupJobState()) {
                 assertThat(attempt.run(snapshots).status()).isEqualTo("completed");
                 return snapshots.statistics().getOrDefault(BackupStatistic.READ_BYTES, 0L);
             }

@@ -69,7 +69,7 @@ class MillionPiecesTest {
                                         0,
                                         PieceName.parse(last.name())
                                                 .orElseThrow()
-                                                .runPrefix(),
+                                                .groupPrefix(),
                                         (ObjectStore.Visitor) arguments[1]);
                             }
                             yield null;

@@ -214,8 +214,8 @@ class SeriesTest {
 
         location.attempt(location.store, "node-1", "b4", "users").run();
 
-        assertThat(manifest("b4").runs())
-                .containsAnyElementsOf(manifest("b1").runs().toList());
+        assertThat(manifest("b4").groups())
+                .containsAnyElementsOf(manifest("b1").groups().toList());
     }
 
     @Test
@@ -532,11 +532,11 @@ class SeriesTest {
                 .get(0)
                 .pieces()
                 .orElseThrow()
-                .runs()
+                .groups()
                 .get(0);
         for (StoredObject piece : pieces()) {
             PieceName name = PieceName.parse(piece.name()).orElseThrow();
-            if (name.run().equals(run) && name.number() == 2) {
+            if (name.group().equals(run) && name.number() == 2) {
                 location.store.pieces().changeUnnoticed(piece.name(), new byte[(int) piece.bytes()]);
             }
         }
@@ -563,11 +563,11 @@ class SeriesTest {
     private void assertThatOnlyTheRunsRemainOf(String... ids) throws Exception {
         Set<PieceGroupId> named = new HashSet<>();
         for (String id : ids) {
-            manifest(id).runs().forEach(named::add);
+            manifest(id).groups().forEach(named::add);
         }
         assertThat(pieces().stream()
                         .map(piece ->
-                                PieceName.parse(piece.name()).orElseThrow().run()))
+                                PieceName.parse(piece.name()).orElseThrow().group()))
                 .hasSameElementsAs(named);
     }
 

@@ -107,7 +107,7 @@ class ReferenceTest {
         Set<String> threads = stringsPassedTo(call -> call.owner.endsWith("Thread"));
         threads.removeIf(name -> !name.startsWith("outrigger-"));
         stringsPassedTo(method("DaemonThreadPool", ".*")
-                        .or(method("ShardThreads", "<init>"))
+                        .or(method("ParallelCalls", "<init>"))
                         .or(method("WorkerPool", "<init>")))
                 .forEach(pool -> threads.add("outrigger-" + pool + "-N"));
 

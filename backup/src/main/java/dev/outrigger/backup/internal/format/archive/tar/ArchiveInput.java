@@ -27,7 +27,7 @@ public final class ArchiveInput implements AutoCloseable {
     public ArchiveInput(CompressedInput stored, long expectedRawBytes) throws IOException {
         this.expectedRawBytes = expectedRawBytes;
         this.stored = stored;
-        zstd = new ZstdInputStreamNoFinalizer(new FramedInput(stored), RecyclingBufferPool.INSTANCE);
+        zstd = new ZstdInputStreamNoFinalizer(new FrameCheckingInput(stored), RecyclingBufferPool.INSTANCE);
         raw = new DecompressedInput(zstd, expectedRawBytes);
         entries = new TarHeaderReader(raw);
     }

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.node.cluster.restore;
 
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.repository.context.ShardThreads;
+import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.text.Excerpt;
@@ -61,7 +61,7 @@ record AwaitedMembers(NavigableMap<NodeAddress, String> reasons, boolean blockAl
         List<Callable<Optional<String>>> questions = new ArrayList<>();
         members.forEach(
                 member -> questions.add(() -> answers.test(member) ? plan.obstacle(member) : Optional.of(DOWN)));
-        List<Optional<String>> found = new ShardThreads("lookup", MAX_THREADS).runIo(questions);
+        List<Optional<String>> found = new ParallelCalls("lookup", MAX_THREADS).runIo(questions);
         NavigableMap<NodeAddress, String> reasons = new TreeMap<>();
         for (int i = 0; i < members.size(); i++) {
             NodeAddress member = members.get(i);

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Checks that {@code DirectoryTables} has made a backup. With any other source, the host must put the files in place itself. */
-final class RestorableTables {
+final class DirectoryBackupCheck {
 
-    private RestorableTables() {}
+    private DirectoryBackupCheck() {}
 
     /** Returns the verified description of each table. Fails if one is damaged, or is not that of a directory. */
     static Map<TableName, TableDescription> describe(OpenLocation at, Manifest backup, Output output)
@@ -31,7 +31,9 @@ final class RestorableTables {
         for (ManifestTable table : backup.completedTables()) {
             if (!Extraction.canBeDirectory(table)) {
                 throw refusal(
-                        backup, table.name(), "has the shards " + Wording.names(table.shardIds(), Wording.MAX_NAMES));
+                        backup,
+                        table.name(),
+                        "has the shards " + DisplayFormats.names(table.shardIds(), DisplayFormats.MAX_NAMES));
             }
         }
         Map<TableName, TableDescription> descriptions = new ConcurrentHashMap<>();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *
  * <p>The first test writes, and so does each test after a failed test, backup or request. All other tests only read.
  */
-final class LocationWriteCheck {
+final class LocationAccessCheck {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -47,14 +47,14 @@ final class LocationWriteCheck {
     private final Location location;
     private final boolean onlyRead;
     private final Repositories repositories;
-    private final UsedLocations history;
+    private final BackupWriteHistory history;
     private final LongSupplier nanoTime;
     private final BackgroundCall<Optional<Finding>> call =
             new BackgroundCall<>("outrigger-backup-location", Optional.empty());
 
     // Guarded by this.
     private long changedAt;
-    private Optional<UsedLocations.Write> knownWrite = Optional.empty();
+    private Optional<BackupWriteHistory.Write> knownWrite = Optional.empty();
     private boolean requestFailed;
 
     /** Whether a failed request was the reason for the latest test. */
@@ -73,11 +73,11 @@ final class LocationWriteCheck {
         }
     }
 
-    LocationWriteCheck(
+    LocationAccessCheck(
             Location location,
             boolean onlyRead,
             Repositories repositories,
-            UsedLocations history,
+            BackupWriteHistory history,
             LongSupplier nanoTime) {
         this.location = location;
         this.onlyRead = onlyRead;
@@ -108,7 +108,7 @@ final class LocationWriteCheck {
             return;
         }
         Optional<Finding> last = call.latest();
-        Optional<UsedLocations.Write> write = history.latestWrite(location);
+        Optional<BackupWriteHistory.Write> write = history.latestWrite(location);
         boolean failed = last.flatMap(Finding::failure).isPresent();
         // A client may repeat a request that fails for a reason of its own, such as a forbidden prefix.
         boolean byRequest = requestFailed && !failed && (!afterRequest || hasLasted(INTERVAL_AFTER_FAILURE));

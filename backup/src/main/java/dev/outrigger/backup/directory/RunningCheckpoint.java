@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The backup may abandon that thread, but never interrupts it: an interrupt closes the file channels of the engine, and releases their
  * locks. A cleaner then keeps the copy small until the thread ends. Safe for use by many threads.
  */
-final class CheckpointRun {
+final class RunningCheckpoint {
 
     static final long POLL_MILLIS = 10;
 
@@ -61,7 +61,7 @@ final class CheckpointRun {
         FINGERPRINT
     }
 
-    CheckpointRun(DirectoryTablesBuilder settings, LiveTable table, Path temporary, CheckpointSpace space) {
+    RunningCheckpoint(DirectoryTablesBuilder settings, LiveTable table, Path temporary, CheckpointSpace space) {
         this.settings = settings;
         this.table = table;
         this.temporary = temporary;
@@ -76,7 +76,8 @@ final class CheckpointRun {
         FileCopier copier = new FileCopier(settings.volume.apply(temporary));
         space.begin(copier, live.bytes());
         CheckpointDirectory directory = CheckpointDirectory.create(temporary, settings.process);
-        CheckpointFiles files = new CheckpointFiles(settings, table, directory, live, copier, stale);
+        CheckpointSnapshotBuilder files =
+                new CheckpointSnapshotBuilder(settings, table, directory, live, copier, stale);
         long begin = settings.nanoTime.getAsLong();
         Thread worker;
         try {
@@ -151,7 +152,7 @@ final class CheckpointRun {
         };
     }
 
-    private DirectorySnapshot write(CheckpointDirectory directory, LiveTableScan live, CheckpointFiles files)
+    private DirectorySnapshot write(CheckpointDirectory directory, LiveTableScan live, CheckpointSnapshotBuilder files)
             throws IOException {
         try {
             callHost("checkpoint action", () -> {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** How all commands show sizes, times, names and backups. */
-final class Wording {
+final class DisplayFormats {
 
     /** Stands for an absent value in a table. */
     static final String NONE = "-";
@@ -22,7 +22,7 @@ final class Wording {
     /** The maximum number of names in a message. */
     static final int MAX_NAMES = 10;
 
-    private Wording() {}
+    private DisplayFormats() {}
 
     static String size(long bytes) {
         return ReadableUnits.size(bytes);

@@ -32,7 +32,7 @@ import java.util.Optional;
  *
  * <p>A second run changes nothing. Used by one thread, once.
  */
-public final class RestoredTree extends SimpleFileVisitor<Path> {
+public final class StagedTableFinisher extends SimpleFileVisitor<Path> {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -46,7 +46,7 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
     private final DiskSync diskSync;
     private long refused;
 
-    private RestoredTree(DirectorySchema schema, Path root, Optional<Path> replaced, DiskSync diskSync) {
+    private StagedTableFinisher(DirectorySchema schema, Path root, Optional<Path> replaced, DiskSync diskSync) {
         this.schema = schema;
         this.root = root;
         this.replaced = replaced;
@@ -95,7 +95,7 @@ public final class RestoredTree extends SimpleFileVisitor<Path> {
             return 0;
         }
         try (DiskSync diskSync = new DiskSync(root)) {
-            RestoredTree tree = new RestoredTree(schema, root, existing, diskSync);
+            StagedTableFinisher tree = new StagedTableFinisher(schema, root, existing, diskSync);
             Files.walkFileTree(root, tree);
             diskSync.await();
             return tree.refused;

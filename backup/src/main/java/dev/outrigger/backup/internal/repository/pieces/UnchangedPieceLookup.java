@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A listing does not confirm a piece of the classes GLACIER, DEEP_ARCHIVE and INTELLIGENT_TIERING. In a directory
  * each piece is looked up by its name, because a listing would read the whole directory.
  */
-final class ListedPieces {
+final class UnchangedPieceLookup {
 
     private final ObjectStore store;
     private final PieceListing readable;
@@ -23,7 +23,7 @@ final class ListedPieces {
     private @Nullable Function<ObjectName, Optional<StoredObject>> lookup;
 
     /** @param store the store of {@code pieces/} */
-    ListedPieces(ObjectStore store, PieceListing readable) {
+    UnchangedPieceLookup(ObjectStore store, PieceListing readable) {
         this.store = store;
         this.readable = readable;
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * <p>Memory mappings do not count, because Java keeps them until a garbage collection, even after a proper shutdown.
  * Safe for use by many threads.
  */
-final class UnclosedFiles {
+final class UnclosedFileCheck {
 
     private static final String REMEDY =
             "The application's developer must make the close action shut the engine down. Until then, stop the node and"
@@ -30,7 +30,7 @@ final class UnclosedFiles {
     /** What the last close action of each table has left open. */
     private final Map<TableName, RestoreObstacle> obstacles = new ConcurrentSkipListMap<>();
 
-    UnclosedFiles(DirectoryTablesBuilder settings, DataDirectory data) {
+    UnclosedFileCheck(DirectoryTablesBuilder settings, DataDirectory data) {
         this.settings = settings;
         this.data = data;
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * Finds archived pieces before a restore needs them. A listing tells which pieces can be archived, but only a request for each tells whether
  * it is archived or thawed. That would take minutes for a large backup, so a random sample of those is asked for. Used once.
  */
-public final class ColdStoragePieces {
+public final class ArchivedPieceCheck {
 
     private static final int MAX_ASKED = 256;
 
@@ -33,7 +33,7 @@ public final class ColdStoragePieces {
     private volatile Optional<ApproximateSet> archivable = Optional.empty();
 
     /** @param store the store of {@code pieces/} */
-    ColdStoragePieces(ObjectStore store, PieceStore pieces) {
+    ArchivedPieceCheck(ObjectStore store, PieceStore pieces) {
         this.store = store;
         this.pieces = pieces;
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Turns what the engine has written into a snapshot. Used by one thread, once. */
-final class CheckpointFiles {
+final class CheckpointSnapshotBuilder {
 
     private final DirectoryTablesBuilder settings;
     private final LiveTable table;
@@ -32,7 +32,7 @@ final class CheckpointFiles {
     private final List<HardLinkFinder.Candidate> linkedFiles = new ArrayList<>();
 
     /** @param stale the linked files that changed after the last snapshot */
-    CheckpointFiles(
+    CheckpointSnapshotBuilder(
             DirectoryTablesBuilder settings,
             LiveTable table,
             CheckpointDirectory directory,

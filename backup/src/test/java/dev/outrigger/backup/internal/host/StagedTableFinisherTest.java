@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
-class RestoredTreeTest {
+class StagedTableFinisherTest {
 
     private static final UnixFileAttributes TABLE = new UnixFileAttributes(0, 040755, 100, 2);
 
@@ -43,7 +43,7 @@ class RestoredTreeTest {
 
     private void complete(TableDescription description) throws IOException {
         List<StagedShard> shards = List.of(new StagedShard(ShardDescription.of(0), staged));
-        RestoredTree.complete(
+        StagedTableFinisher.complete(
                 new StagedTable(new RestoreId("r1"), new TableName("t"), true, description, shards), live);
     }
 

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Checks the {@linkplain ZstdFrameCheck frames} of compressed data before the decompressor gets it. Not thread-safe. */
-final class FramedInput extends BlockInputStream {
+final class FrameCheckingInput extends BlockInputStream {
 
     private final InputStream in;
     private final ZstdFrameCheck frames = new ZstdFrameCheck();
 
-    FramedInput(InputStream in) {
+    FrameCheckingInput(InputStream in) {
         this.in = in;
     }
 

@@ -37,7 +37,7 @@ import java.util.OptionalLong;
  * <p>A file is also copied if it cannot be linked, or if the last snapshot was stale and the file is not immutable and unchanged. Used
  * by one thread, once.
  */
-final class SnapshotFiles extends TableFileVisitor {
+final class SnapshotFileCollector extends TableFileVisitor {
 
     final SnapshotAttributes collected;
 
@@ -51,7 +51,7 @@ final class SnapshotFiles extends TableFileVisitor {
     private final List<LiveFile> toCopy = new ArrayList<>();
     private final List<Path> copies = new ArrayList<>();
 
-    SnapshotFiles(
+    SnapshotFileCollector(
             DirectoryTablesBuilder settings,
             LiveTable table,
             SnapshotLinkDirectory links,

@@ -19,7 +19,7 @@ import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
 import dev.outrigger.backup.internal.repository.ObjectStores;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.StoreChecks;
+import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.OutageTracker;
@@ -44,9 +44,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Creates the services that all jobs of a node share, from the node's settings. */
-final class JobContexts {
+final class JobServicesFactory {
 
-    private JobContexts() {}
+    private JobServicesFactory() {}
 
     /** Creates the services. Reads the job history, so that metrics and known damage are available before the first request. */
     static JobServices services(
@@ -73,7 +73,7 @@ final class JobContexts {
                 legacyDamage::store,
                 settings.nodeId,
                 settings.s3InUse().unconditionalAllowed(),
-                new StoreChecks(settings.nanoTime),
+                new TimedStoreCalls(settings.nanoTime),
                 settings.maxParallelRequests);
         RestoreContext restore = new RestoreContext(
                 settings.product.name(),

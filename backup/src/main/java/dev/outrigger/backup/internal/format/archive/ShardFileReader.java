@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  *
  * <p>Not thread-safe: all files use one buffer.
  */
-final class FileReader {
+final class ShardFileReader {
 
     /** Fits into a core's cache, so that the hash and the compressor read the data from there. */
     private static final int CHUNK_BYTES = 64 << 10;
@@ -20,7 +20,7 @@ final class FileReader {
     private final byte[] buffer;
 
     /** @param longest the length of the longest file that will be read */
-    FileReader(TransferControl transferControl, long longest) {
+    ShardFileReader(TransferControl transferControl, long longest) {
         this.transferControl = transferControl;
         this.buffer = new byte[(int) Math.min(CHUNK_BYTES, longest) + 1];
     }

@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
  * <p>After a failure, no further shard is started. Shards that were started run to their end, because an interrupt would close the host's
  * files.
  */
-public final class ShardThreads {
+public final class ParallelCalls {
 
     /** The reason of a job that has met an {@link OutOfMemoryError}. */
     public static final Diagnosis NO_MEMORY = new Diagnosis(
@@ -53,7 +53,7 @@ public final class ShardThreads {
      * @param name of the work; the threads are called {@code outrigger-<name>-N}
      * @param count how many threads at most; 0 if the caller runs the work itself, which nobody may interrupt then
      */
-    public ShardThreads(String name, int count) {
+    public ParallelCalls(String name, int count) {
         this.name = name;
         this.count = count;
     }

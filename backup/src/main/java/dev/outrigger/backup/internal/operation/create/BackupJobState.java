@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * What a backup keeps from one attempt to the next in the same process: the open snapshots, and what was written from them. So the next
  * attempt writes only the missing shards, and reads nothing back. Used by one thread at a time.
  */
-public final class BackupSnapshots implements AutoCloseable {
+public final class BackupJobState implements AutoCloseable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -77,11 +77,11 @@ public final class BackupSnapshots implements AutoCloseable {
     }
 
     /** Creates an instance that does not limit the disk space of its snapshots. */
-    public BackupSnapshots() {
+    public BackupJobState() {
         this(SnapshotSpaceLimit.unlimited());
     }
 
-    public BackupSnapshots(SnapshotSpaceLimit.Share space) {
+    public BackupJobState(SnapshotSpaceLimit.Share space) {
         this.space = space;
     }
 

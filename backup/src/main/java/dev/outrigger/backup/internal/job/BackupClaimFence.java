@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Applies the {@link BackupRestoreOrder} to one backup attempt, which waits for restores and continues only while its claim is valid. */
-final class BackupTurn implements RestoreFence {
+final class BackupClaimFence implements RestoreFence {
 
     private final BackupRestoreOrder order;
     private final BackupClaims claims;
@@ -25,7 +25,7 @@ final class BackupTurn implements RestoreFence {
 
     private Optional<RestorePlan> awaited = Optional.empty();
 
-    BackupTurn(JobServices services, TaskControl control) {
+    BackupClaimFence(JobServices services, TaskControl control) {
         this.order = services.order();
         this.claims = new BackupClaims(services.restore().plans());
         this.queue = services.queue();

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  *
  * @param notes warnings that name the lines whose keys are skipped
  */
-public record RecipientParser(Recipients usable, List<String> notes) {
+public record ParsedRecipients(Recipients usable, List<String> notes) {
 
-    public static final RecipientParser NONE = new RecipientParser(Recipients.NONE, List.of());
+    public static final ParsedRecipients NONE = new ParsedRecipients(Recipients.NONE, List.of());
 
     private static final String PREFIX = "age1";
     private static final String REMEDY =
@@ -28,7 +28,7 @@ public record RecipientParser(Recipients usable, List<String> notes) {
      * @param texts each is a key, or the text of a file
      * @throws IllegalArgumentException if a key is malformed, or a text has no X25519 key
      */
-    public static RecipientParser parse(String... texts) {
+    public static ParsedRecipients parse(String... texts) {
         return parse(
                 (texts.length == 0 ? Stream.of("") : Stream.of(texts))
                         .map(text -> new KeyText("a recipient", text))
@@ -41,11 +41,11 @@ public record RecipientParser(Recipients usable, List<String> notes) {
      *
      * @throws IllegalArgumentException if a key is malformed, or a text has no X25519 key
      */
-    public static RecipientParser parse(List<KeyText> texts) {
+    public static ParsedRecipients parse(List<KeyText> texts) {
         return parse(texts, Recipients.KEY.asMatchPredicate().and(Bech32::isValid));
     }
 
-    private static RecipientParser parse(List<KeyText> texts, Predicate<String> isUsable) {
+    private static ParsedRecipients parse(List<KeyText> texts, Predicate<String> isUsable) {
         List<String> keys = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (KeyText text : texts) {
@@ -64,7 +64,7 @@ public record RecipientParser(Recipients usable, List<String> notes) {
             }
             text.noteOn(skipped).ifPresent(notes::add);
         }
-        return new RecipientParser(new Recipients(keys), List.copyOf(notes));
+        return new ParsedRecipients(new Recipients(keys), List.copyOf(notes));
     }
 
     private static List<String> keysOf(KeyText text, Predicate<String> isUsable, List<Line> skipped) {

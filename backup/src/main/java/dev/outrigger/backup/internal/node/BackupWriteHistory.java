@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * @param jobs returns all jobs, the newest first
  * @param locationOf returns the location of a job that writes a backup; empty for other jobs
  */
-public record UsedLocations(Supplier<Collection<Task>> jobs, Function<Task, Optional<Location>> locationOf) {
+public record BackupWriteHistory(Supplier<Collection<Task>> jobs, Function<Task, Optional<Location>> locationOf) {
 
     /** How a job has fared so far. */
     record Write(TaskId job, boolean succeeded, int waits) {}

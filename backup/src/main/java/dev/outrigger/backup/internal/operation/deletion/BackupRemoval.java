@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Collects what a deletion or a cleanup has done. Used by one thread. */
-final class RemovalReport {
+final class BackupRemoval {
 
     private final JobControl control;
     private final FileRemoval files;
@@ -36,7 +36,7 @@ final class RemovalReport {
     private final boolean isDryRun;
     private boolean sweepsAll;
 
-    RemovalReport(BackupContext context, BackupRepository repository, JobControl control, SweepReadPolicy reading) {
+    BackupRemoval(BackupContext context, BackupRepository repository, JobControl control, SweepReadPolicy reading) {
         this.sweep = new PieceSweep(context, repository, control, reading);
         this.control = control;
         this.isDryRun = repository.isDryRun();

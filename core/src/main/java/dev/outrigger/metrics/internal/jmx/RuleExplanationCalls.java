@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the MBeans for a {@link RuleExplanationText}. It shares no calls and no rule caches with scrapes. It remembers only the calls
  * that hang, so that repeated requests do not add threads. Safe for any thread; one request runs at a time.
  */
-final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
+final class RuleExplanationCalls extends SourceCalls<RuleExplanationCalls.Part> {
 
     private final Supplier<MBeanServer> server;
     private final JmxSelection selection;
@@ -46,7 +46,7 @@ final class RuleExplanations extends SourceCalls<RuleExplanations.Part> {
 
     private record Late() implements Part {}
 
-    RuleExplanations(
+    RuleExplanationCalls(
             Supplier<MBeanServer> server,
             JmxSelection selection,
             Supplier<RuleSet> rules,

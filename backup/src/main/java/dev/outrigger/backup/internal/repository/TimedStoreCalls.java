@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * their own. Once the caller has given up, that thread sends no further request, and its result is dropped. So the caller records a job, and
  * the checks never do. Safe for use by many threads.
  */
-public final class StoreChecks {
+public final class TimedStoreCalls {
 
     /** How long a store may be silent. Checks that get answers may take any time. */
     public static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -51,7 +51,7 @@ public final class StoreChecks {
         T run() throws IOException, E;
     }
 
-    public StoreChecks(LongSupplier nanoTime) {
+    public TimedStoreCalls(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
@@ -94,7 +94,7 @@ public final class StoreChecks {
             giveUp(location, watch, result);
             throw Interrupts.toIoException(e);
         } catch (ExecutionException e) {
-            throw StoreChecks.<E>failureOf(e);
+            throw TimedStoreCalls.<E>failureOf(e);
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param leftOut whether the member has only reported that it was too late
  * @param sharesSuccess whether the member tells the others if the job succeeds. Releases up to 0.5.0 do not
  */
-public record StoredClaim(Instant planned, String member, String task, boolean leftOut, boolean sharesSuccess) {
+public record StoredRunClaim(Instant planned, String member, String task, boolean leftOut, boolean sharesSuccess) {
 
     private static final int NAME_DIGITS = 32;
 
@@ -30,10 +30,10 @@ public record StoredClaim(Instant planned, String member, String task, boolean l
     }
 
     /** Returns empty for unreadable content, which the next run replaces. */
-    public static Optional<StoredClaim> decode(byte[] content) {
+    public static Optional<StoredRunClaim> decode(byte[] content) {
         try {
             JsonObject json = JsonReader.object(content);
-            return Optional.of(new StoredClaim(
+            return Optional.of(new StoredRunClaim(
                     Instant.parse(json.string("last_begun_at")),
                     json.optionalString("member").orElse(""),
                     json.optionalString("task").orElse(""),

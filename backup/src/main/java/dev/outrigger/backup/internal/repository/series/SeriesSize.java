@@ -21,21 +21,21 @@ import java.util.stream.Collectors;
  * @param bytes the total length of the pieces of the series
  * @param needsSweep whether attempts at the backup may have left pieces or unfinished writes
  */
-public record PieceCount(long bytes, boolean needsSweep) {
+public record SeriesSize(long bytes, boolean needsSweep) {
 
-    public static PieceCount of(BackupRepository repository, SeriesMarkName.Member backup) throws IOException {
-        Set<PieceGroupId> used = usedRuns(repository, backup.id());
+    public static SeriesSize of(BackupRepository repository, SeriesMarkName.Member backup) throws IOException {
+        Set<PieceGroupId> used = usedGroups(repository, backup.id());
         PieceStore pieces = repository.pieces();
         AtomicLong bytes = new AtomicLong();
         AtomicBoolean hasUnused = new AtomicBoolean();
         pieces.forEach(List.of(backup.series()), (name, length) -> {
             bytes.addAndGet(length);
             // The backup that has written a piece group uses all of it, or none.
-            if (name.writer().equals(backup.id()) && !used.contains(name.run())) {
+            if (name.writer().equals(backup.id()) && !used.contains(name.group())) {
                 hasUnused.set(true);
             }
         });
-        return new PieceCount(
+        return new SeriesSize(
                 bytes.get(),
                 hasUnused.get()
                         || pieces.unfinished().stream()
@@ -43,10 +43,10 @@ public record PieceCount(long bytes, boolean needsSweep) {
                                 .anyMatch(Optional.of(backup)::equals));
     }
 
-    private static Set<PieceGroupId> usedRuns(BackupRepository repository, BackupId id) throws IOException {
+    private static Set<PieceGroupId> usedGroups(BackupRepository repository, BackupId id) throws IOException {
         try {
             return repository.manifests().readOrMalformed(id).stream()
-                    .flatMap(Manifest::runs)
+                    .flatMap(Manifest::groups)
                     .collect(Collectors.toSet());
         } catch (BadManifestException e) {
             return Set.of(); // The sweep reports it.

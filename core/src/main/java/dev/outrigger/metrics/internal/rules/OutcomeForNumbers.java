@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What the rules make of all {@linkplain NumberText plain numbers} at one leaf. Immutable. */
-sealed interface NumberDecision {
+sealed interface OutcomeForNumbers {
 
     /** Stands for every number, where the {@link PatternAnalysis} has shown that all are matched alike. */
     Long ANY_NUMBER = 7L;
 
     /** The outcome depends on the number, and only these rules can match. */
-    record Open(List<Rule> candidates) implements NumberDecision {}
+    record Open(List<Rule> candidates) implements OutcomeForNumbers {}
 
     /**
      * Every number has the same outcome.
      *
      * @param operand the factor, or the constant
      */
-    record Fixed(RuleOutcome outcome, Source source, double operand) implements NumberDecision {
+    record Fixed(RuleOutcome outcome, Source source, double operand) implements OutcomeForNumbers {
 
         static final Fixed NO_MATCH = new Fixed(Match.Result.NO_MATCH.outcome(), Source.CONSTANT, Double.NaN);
 
@@ -37,12 +37,12 @@ sealed interface NumberDecision {
         CONSTANT
     }
 
-    static NumberDecision of(RuleSet rules, Leaf leaf) {
+    static OutcomeForNumbers of(RuleSet rules, Leaf leaf) {
         MatchInputs texts = new MatchInputs(leaf, ANY_NUMBER.toString());
         List<Rule> candidates = new ArrayList<>();
         for (Rule rule : rules.rules()) {
             boolean cache = rule.fields.cache();
-            PatternAnalysis.Verdict verdict = rule.outline.verdict(cache ? texts.whole(rule) : texts.head(rule));
+            PatternAnalysis.Verdict verdict = rule.analysis.verdict(cache ? texts.whole(rule) : texts.head(rule));
             if (verdict == PatternAnalysis.Verdict.NEVER) {
                 continue;
             }
@@ -66,16 +66,16 @@ sealed interface NumberDecision {
             candidates.add(rule);
             break;
         }
-        return candidates.isEmpty() ? Fixed.NO_MATCH : new Open(rules.pool.share(List.copyOf(candidates)));
+        return candidates.isEmpty() ? Fixed.NO_MATCH : new Open(rules.interner.share(List.copyOf(candidates)));
     }
 
-    private static NumberDecision of(RuleSet rules, Rule rule, Match match) {
+    private static OutcomeForNumbers of(RuleSet rules, Rule rule, Match match) {
         ReplacementTemplate value = rule.value;
         boolean readsNumber = value != null && match.readsValue(value);
         // Parsing ignores the space that a group such as ":(.*)" captures.
         boolean readsOnlyNumber = value != null && match.expand(value).trim().equals(ANY_NUMBER.toString());
         if (match.seriesReadsValue() || (readsNumber && !readsOnlyNumber)) {
-            return new Open(rules.pool.share(List.of(rule)));
+            return new Open(rules.interner.share(List.of(rule)));
         }
         Match.Result result = match.result(ANY_NUMBER, rules);
         if (value != null && !readsNumber) {

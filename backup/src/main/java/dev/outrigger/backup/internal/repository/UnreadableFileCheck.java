@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Distinguishes one unreadable file from a store that fails as a whole. Safe for use by many threads. */
-record UnreadableDocument(ObjectStore store, ObjectName name, int maxBytes) {
+record UnreadableFileCheck(ObjectStore store, ObjectName name, int maxBytes) {
 
     private static final int MAX_LISTED = 100;
 
