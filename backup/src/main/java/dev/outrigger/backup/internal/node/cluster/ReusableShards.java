@@ -64,7 +64,7 @@ public final class ReusableShards {
                     .object()
                     .or(() -> job.saved()
                             .map(saved -> JsonReader.object(saved.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES)));
-            return result.stream().flatMap(json -> ShardBackupResult.parse(json, earlier).shards().stream());
+            return result.isEmpty() ? Stream.empty() : ShardBackupResult.parse(result.get(), earlier).shards().stream();
         } catch (JsonFormatException | IllegalArgumentException e) {
             return Stream.empty(); // Saved by another version.
         }
