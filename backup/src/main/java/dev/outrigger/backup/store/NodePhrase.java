@@ -4,15 +4,9 @@ import dev.outrigger.text.IoCause;
 
 /**
  * The parts of remedies that are true only on a node, each with what the tool says instead. The tool has no log, only reads a location, and
- * cannot rename a table.
+ * cannot rename a table. {@code S3Reasons} has those of buckets.
  */
 public enum NodePhrase {
-    OWN_KEYS(" (or the application's own S3 keys)", ""),
-    NEEDS_RESTART(" A changed variable needs a restart.", ""),
-    AND_RESTART(", and restart.", "."),
-    OTHER_SETTINGS(" and the other s3- settings", " and s3-region"),
-    KMS_KEY("the key in s3-kms-key, or the bucket's default key,", "the key in which the backup is encrypted"),
-    CREATE_OR_CORRECT("Create it, or correct", "Correct"),
     LOG_NAMES_ERROR(IoCause.UNKNOWN.remedy(), "The option --verbose shows that error."),
     LOG_HAS("The log has", "The option --verbose shows"),
     START_ELSEWHERE("Start the node in another directory", "Run the tool in another directory"),

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.NodePhrase;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.text.IoCause;
@@ -16,7 +15,15 @@ import software.amazon.awssdk.core.exception.SdkException;
  * Explains which server has failed a request, why, and what to do. Only the log shows the store's own message, since it may name accounts and keys.
  * That message does help to choose the explanation, because stores use one code for many causes.
  */
-record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
+public record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
+
+    // These phrases are true only on a node, so forTool exchanges them.
+    private static final String OWN_KEYS = " (or the application's own S3 keys)";
+    private static final String NEEDS_RESTART = " A changed variable needs a restart.";
+    private static final String AND_RESTART = ", and restart.";
+    private static final String OTHER_SETTINGS = " and the other s3- settings";
+    private static final String KMS_KEY = "the key in s3-kms-key, or the bucket's default key,";
+    private static final String CREATE_OR_CORRECT = "Create it, or correct";
 
     private static final Pattern EXPECTED_REGION = Pattern.compile("expecting '([a-z0-9-]{1,32})'");
     private static final Pattern KMS_ACTION = Pattern.compile("(kms:[A-Z][A-Za-z]{1,40})");
@@ -36,7 +43,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
     private static final Pattern UNKNOWN_KEY = Pattern.compile("(Forbidden: No such key)");
 
     private static final Pattern WRONG_SIGNATURE = Pattern.compile("(Forbidden: Invalid signature)");
-    private static final String CREDENTIALS = " or the AWS profile" + NodePhrase.OWN_KEYS;
+    private static final String CREDENTIALS = " or the AWS profile" + OWN_KEYS;
     private static final String PERMISSIONS = " A restore needs s3:ListBucket and s3:GetObject, and a backup also"
             + " s3:PutObject, s3:DeleteObject and s3:AbortMultipartUpload.";
 
@@ -101,15 +108,15 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                 because(
                         "it does not know the access key",
                         "Check the key in AWS_ACCESS_KEY_ID" + CREDENTIALS
-                                + ", and that s3-endpoint names the right store." + NodePhrase.NEEDS_RESTART);
+                                + ", and that s3-endpoint names the right store." + NEEDS_RESTART);
             case "SignatureDoesNotMatch" ->
                 because(
                         "the secret key is wrong, or a proxy has changed the request",
-                        "Check the key in AWS_SECRET_ACCESS_KEY" + CREDENTIALS + "." + NodePhrase.NEEDS_RESTART);
+                        "Check the key in AWS_SECRET_ACCESS_KEY" + CREDENTIALS + "." + NEEDS_RESTART);
             case "InvalidToken", "ExpiredToken", "TokenRefreshRequired" ->
                 because(
                         "the session token has expired or is invalid",
-                        "Renew the credentials in AWS_SESSION_TOKEN" + CREDENTIALS + "." + NodePhrase.NEEDS_RESTART);
+                        "Renew the credentials in AWS_SESSION_TOKEN" + CREDENTIALS + "." + NEEDS_RESTART);
             case "InvalidIdentityToken", "ExpiredTokenException" ->
                 because(
                         "it does not accept the identity token",
@@ -122,7 +129,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
             case "AccountProblem", "AllAccessDisabled", "NotEntitled", "UserSuspended" ->
                 because("the account is suspended or has no subscription", "Ask the provider of the store.");
             case "NoSuchBucket" ->
-                because("the bucket does not exist", NodePhrase.CREATE_OR_CORRECT + " the location or s3-endpoint.");
+                because("the bucket does not exist", CREATE_OR_CORRECT + " the location or s3-endpoint.");
             case "NoSuchUpload" ->
                 because(
                         "the unfinished upload is gone",
@@ -139,9 +146,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
             case "SlowDown", "KMS.ThrottlingException", "RequestRateLimitExceeded" -> throttling();
             default ->
                 code.startsWith("KMS.")
-                        ? because(
-                                "it cannot use the KMS key",
-                                "Check that " + NodePhrase.KMS_KEY + " exists and is enabled.")
+                        ? because("it cannot use the KMS key", "Check that " + KMS_KEY + " exists and is enabled.")
                         : byStatus();
         };
     }
@@ -186,7 +191,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                                 "If that lasts, look into the log or the status page of the store.")
                         : unexplained("")
                                 .andLogHas("its message")
-                                .and("Check s3-endpoint" + NodePhrase.OTHER_SETTINGS + " against it.");
+                                .and("Check s3-endpoint" + OTHER_SETTINGS + " against it.");
         };
     }
 
@@ -255,7 +260,7 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                         what,
                         "It must name that host and must not have expired. If it is self-signed or"
                                 + " from your own authority, add it or the authority to the trust store of the JVM"
-                                + " (javax.net.ssl.trustStore)" + NodePhrase.AND_RESTART);
+                                + " (javax.net.ssl.trustStore)" + AND_RESTART);
             case TLS -> new Diagnosis(what, "Check that the scheme and port in s3-endpoint are those of the store.");
             case BROKEN ->
                 new Diagnosis(
@@ -295,5 +300,15 @@ record S3Reasons(SdkException e, S3Operation operation, S3Location location) {
                         cause == IoCause.UNKNOWN_HOST
                                 ? "Check s3-endpoint, s3-region and DNS."
                                 : "Check s3-endpoint, and that the store is running."));
+    }
+
+    /** Words the remedies in a message for the backup tool, which only reads and has fewer settings. */
+    public static String forTool(String message) {
+        return message.replace(OWN_KEYS, "")
+                .replace(NEEDS_RESTART, "")
+                .replace(AND_RESTART, ".")
+                .replace(OTHER_SETTINGS, " and s3-region")
+                .replace(KMS_KEY, "the key in which the backup is encrypted")
+                .replace(CREATE_OR_CORRECT, "Correct");
     }
 }

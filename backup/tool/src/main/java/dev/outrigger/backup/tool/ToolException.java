@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.NodePhrase;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.s3.MalformedAwsSettingsException;
+import dev.outrigger.backup.store.s3.S3Reasons;
 import dev.outrigger.text.IoCause;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -95,7 +96,7 @@ final class ToolException extends RuntimeException {
 
     /** Adapts a store's message to the tool. Such messages refer to a node's settings and log, whereas the tool has options. */
     static String reword(String message) {
-        String text = NodePhrase.forTool(message);
+        String text = NodePhrase.forTool(S3Reasons.forTool(message));
         String hint = "";
         for (StoreSetting setting : StoreSetting.values()) {
             Matcher mention = setting.word.matcher(text);
