@@ -95,7 +95,7 @@ final class SidecarAssembly {
     private final List<OpenListener> listeners;
     private final List<TlsSource> tlsSources;
     private final List<WatchedResource> watchedFiles;
-    private final WorkerPools workerPools = new WorkerPools();
+    private final WorkerPools workerPools = new WorkerPools(SidecarConfig.MAX_CONNECTIONS);
     private final ClusterModule cluster;
     private final RequestMetrics requestMetrics;
 

@@ -3,7 +3,7 @@ package dev.outrigger.netty.internal.http1;
 import java.time.Duration;
 
 /**
- * The limits of one sidecar for its clients. They reach each connection and its parser, so a limit that a host can set belongs here. Immutable.
+ * The limits for the time and the size of one request. Each connection and its parser have them. Immutable.
  *
  * <p>Each time limit starts at a fixed event, and received bytes do not restart it. A client that sends one byte per second is therefore
  * treated like one that sends nothing.

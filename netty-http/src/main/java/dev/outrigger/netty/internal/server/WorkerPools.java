@@ -8,14 +8,16 @@ public final class WorkerPools {
     static final int THREADS = 2;
     static final int MAX_QUEUED = 64;
 
-    /** One for each connection that a sidecar can have. */
-    private static final int MAX_QUEUED_LOADS = 256;
-
     private final WorkerPool scrape = new WorkerPool("scrape", THREADS, MAX_QUEUED);
     private final WorkerPool ops = new WorkerPool("ops", THREADS, MAX_QUEUED);
 
     /** Never calls the host, so the status page also loads while the lanes hang. */
-    private final WorkerPool load = new WorkerPool("load", 1, MAX_QUEUED_LOADS);
+    private final WorkerPool load;
+
+    /** Each connection can wait for one handler to load. */
+    public WorkerPools(int maxConnections) {
+        this.load = new WorkerPool("load", 1, maxConnections);
+    }
 
     /** Returns the pool of a lane; {@link Lane#LOOP} has none. */
     public WorkerPool of(Lane lane) {

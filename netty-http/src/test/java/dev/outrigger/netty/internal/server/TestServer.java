@@ -69,7 +69,7 @@ public final class TestServer implements AutoCloseable {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicReference<Instant> now = new AtomicReference<>(NOW);
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final WorkerPools workerPools = new WorkerPools();
+    private final WorkerPools workerPools = new WorkerPools(256);
     private final ConnectionRegistry connections;
     private final ClientTable clients;
     private final CachedClock clock = new CachedClock(nanos::get, now::get);
