@@ -139,8 +139,9 @@ final class FaultyHostTest {
                 .metrics(MetricsSource.of("gauges", gauges))
                 .start()) {
             await().until(() -> scrape(sidecar, "1").contains("\nfree 3\n") && lock.getQueueLength() == 8 + 1);
+            // The first of these scrapes waits for the hung calls until its own timeout is near.
             for (int i = 0; i < 20; i++) {
-                assertThat(scrape(sidecar, "10"))
+                assertThat(scrape(sidecar, "3"))
                         .contains("\noutrigger_live 1\n", "db_size{type=\"Wal\"} 7\n", "\nfree 3\n")
                         .doesNotContain("Table", "stuck");
             }

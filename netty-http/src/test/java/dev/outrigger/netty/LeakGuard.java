@@ -48,6 +48,9 @@ public final class LeakGuard implements BeforeAllCallback, AfterEachCallback, Af
 
     @Override
     public void afterEach(ExtensionContext context) {
+        if (ourThreads().isEmpty()) {
+            return;
+        }
         try {
             await("threads to end")
                     .pollDelay(Duration.ZERO)
@@ -85,9 +88,14 @@ public final class LeakGuard implements BeforeAllCallback, AfterEachCallback, Af
     private static void collectGarbage() {
         ReferenceQueue<Object> queue = new ReferenceQueue<>();
         Reference<Object> collected = new PhantomReference<>(new Object(), queue);
-        await("a collection of garbage").until(() -> {
+        System.gc();
+        // Another thread fills the queues, ours and the detector's, shortly after the collection.
+        await("a collection of garbage").pollInterval(Duration.ofMillis(20)).until(() -> {
+            if (queue.poll() == collected) {
+                return true;
+            }
             System.gc();
-            return queue.poll() == collected;
+            return false;
         });
     }
 

@@ -54,7 +54,7 @@ final class TlsFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RSA, 2048, RSA PRIVATE KEY", "EC, 256, EC PRIVATE KEY", "EC, 384, EC PRIVATE KEY"})
+    @CsvSource({"RSA, 1024, RSA PRIVATE KEY", "EC, 256, EC PRIVATE KEY", "EC, 384, EC PRIVATE KEY"})
     void aKeyInItsOlderFormIsRead(String algorithm, int bits, String label) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         generator.initialize(bits);
@@ -88,6 +88,7 @@ final class TlsFilesTest {
     void aKeyOfAnotherCertificateIsRefused() throws Exception {
         Path chain = file("tls.crt", CERTIFICATES.chain("server"));
         KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
+        rsa.initialize(1024); // Only the algorithm matters, and a key of the default size takes seconds.
         String otherKind = TestCertificates.pem(
                 "PRIVATE KEY", rsa.generateKeyPair().getPrivate().getEncoded());
         String[] keys = {

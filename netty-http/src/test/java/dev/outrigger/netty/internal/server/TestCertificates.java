@@ -1,9 +1,12 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.testing.Jdk;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.testing.ChildJvm;
+import dev.outrigger.testing.Running;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -27,11 +30,29 @@ public final class TestCertificates {
 
     public static final char[] PASSWORD = "for-tests".toCharArray();
 
-    private final Path directory;
+    private static final String LOOPBACK = " -ext san=dns:localhost,ip:127.0.0.1";
+
+    /** The options of keytool for each certificate. */
+    private static final List<String> CERTIFICATES = List.of(
+            "-alias ca -dname CN=ca -ext bc:c",
+            "-alias other-ca -dname CN=other-ca -ext bc:c",
+            "-alias server -dname CN=localhost -signer ca" + LOOPBACK,
+            "-alias renewed -dname CN=renewed -signer ca" + LOOPBACK,
+            "-alias reader -dname CN=reader,O=Tests -signer ca",
+            "-alias writer -dname O=Tests -signer ca -ext san=uri:spiffe://tests/writer",
+            "-alias expired -dname CN=reader -signer ca -startdate -3d" + LOOPBACK,
+            "-alias stranger -dname CN=reader -signer other-ca");
+
+    static {
+        // By default, each use of a key store hashes its password 10,000 times. This password is no secret.
+        for (String use : List.of("keyPbe", "certPbe", "mac")) {
+            System.setProperty("keystore.pkcs12." + use + "IterationCount", "1");
+        }
+    }
+
     private final KeyStore store;
 
-    private TestCertificates(Path directory, KeyStore store) {
-        this.directory = directory;
+    private TestCertificates(KeyStore store) {
         this.store = store;
     }
 
@@ -48,21 +69,15 @@ public final class TestCertificates {
             Path directory = Files.createTempDirectory("certificates");
             directory.toFile().deleteOnExit();
             Path file = directory.resolve("all.p12");
-            createAuthority(file, "ca");
-            createAuthority(file, "other-ca");
-            createSigned(file, "server", "CN=localhost", "ca", "-ext", "san=dns:localhost,ip:127.0.0.1");
-            createSigned(file, "renewed", "CN=renewed", "ca", "-ext", "san=dns:localhost,ip:127.0.0.1");
-            createSigned(file, "reader", "CN=reader,O=Tests", "ca");
-            createSigned(file, "writer", "O=Tests", "ca", "-ext", "san=uri:spiffe://tests/writer");
-            createSigned(
-                    file, "expired", "CN=reader", "ca", "-startdate", "-3d", "-ext", "san=dns:localhost,ip:127.0.0.1");
-            createSigned(file, "stranger", "CN=reader", "other-ca");
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            try (InputStream in = Files.newInputStream(file)) {
-                store.load(in, PASSWORD);
-            }
+            Running.Outcome outcome = Running.toEnd(
+                    ChildJvm.of(Keytool.class, file)
+                            .options("--add-exports=java.base/sun.security.tools.keytool=ALL-UNNAMED")
+                            .command(),
+                    "");
+            assertThat(outcome.code()).as(outcome.output()).isZero();
+            KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD);
             Files.delete(file);
-            return new TestCertificates(directory, store);
+            return new TestCertificates(store);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (GeneralSecurityException e) {
@@ -70,19 +85,21 @@ public final class TestCertificates {
         }
     }
 
-    private static void createAuthority(Path file, String alias) {
-        keytool(file, alias, "CN=" + alias, "-ext", "bc:c");
-    }
+    /** Creates all certificates in one process, because keytool needs much longer to start than to do its work. */
+    static final class Keytool {
 
-    private static void createSigned(Path file, String alias, String name, String authority, String... more) {
-        List<String> arguments = new ArrayList<>(List.of("-signer", authority));
-        arguments.addAll(List.of(more));
-        keytool(file, alias, name, arguments.toArray(String[]::new));
-    }
+        private Keytool() {}
 
-    private static void keytool(Path file, String alias, String name, String... more) {
-        String options = "-keyalg EC -groupname secp256r1 -validity 2 -alias " + alias + " -dname " + name;
-        Jdk.generateKeyPair(file, new String(PASSWORD), options + " " + String.join(" ", more));
+        public static void main(String[] arguments) throws ReflectiveOperationException {
+            Method keytool = Class.forName("sun.security.tools.keytool.Main").getMethod("main", String[].class);
+            for (String certificate : CERTIFICATES) {
+                String options =
+                        "-genkeypair -storetype PKCS12 -keyalg EC -groupname secp256r1 -validity 2 " + certificate;
+                List<String> command = new ArrayList<>(List.of(options.split(" ")));
+                command.addAll(List.of("-keystore", arguments[0], "-storepass", new String(PASSWORD)));
+                keytool.invoke(null, (Object) command.toArray(String[]::new));
+            }
+        }
     }
 
     /** Returns a certificate and its authority's certificate as PEM. */
