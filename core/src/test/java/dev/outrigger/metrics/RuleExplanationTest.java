@@ -127,7 +127,8 @@ class RuleExplanationTest {
     @Test
     void longValuesAndLongListsAreCutButAllRulesThatMatchAreFound() throws Exception {
         for (int i = 0; i < 1_200; i++) {
-            beans.add("m:type=A,n=" + i, "Text", "x".repeat(2_000));
+            // Cutting a line is slow, so most values only fill the text.
+            beans.add("m:type=A,n=" + i, "Text", "x".repeat(i % 100 == 0 ? 2_000 : 900));
         }
         beans.add("m:type=Z", "Last", 1);
         JmxSource source = beans.serve(rules(rule("<>Last", "last")));

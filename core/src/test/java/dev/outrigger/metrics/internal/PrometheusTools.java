@@ -9,6 +9,9 @@ import java.nio.file.Path;
 /** Runs the {@link Programs} that parse expositions. */
 public final class PrometheusTools {
 
+    /** Remembered, because the search starts a process that takes as long as the script. Empty until Python is found. */
+    private static volatile String interpreter = "";
+
     private PrometheusTools() {}
 
     /** Runs the linter of Prometheus, and returns its output. */
@@ -18,7 +21,10 @@ public final class PrometheusTools {
 
     /** Runs a Python script that can import {@code prometheus_client}. */
     public static String python(String script, byte[] input) throws Exception {
-        return run(input, Programs.pythonWithPrometheusClient(), "-c", script);
+        if (interpreter.isEmpty()) {
+            interpreter = Programs.pythonWithPrometheusClient();
+        }
+        return run(input, interpreter, "-c", script);
     }
 
     private static String run(byte[] input, String... command) throws IOException, InterruptedException {
