@@ -35,7 +35,7 @@ class ScanTest {
             setAll(opened.store(), keys);
 
             for (int count : new int[] {1, 7, 10_000}) {
-                assertThat(scan(opened.store(), count)).containsExactlyInAnyOrderElementsOf(keys);
+                assertSameKeys(scan(opened.store(), count), keys);
             }
         }
     }
@@ -61,8 +61,8 @@ class ScanTest {
             for (int round = 0; round < 5; round++) {
                 List<String> found = scan(store, 13);
                 assertThat(found).doesNotHaveDuplicates();
-                assertThat(found.stream().filter(key -> key.startsWith("stay:")))
-                        .containsExactlyInAnyOrderElementsOf(staying);
+                assertSameKeys(
+                        found.stream().filter(key -> key.startsWith("stay:")).toList(), staying);
             }
             done.set(true);
             others.get();
@@ -153,5 +153,11 @@ class ScanTest {
 
     private static void setAll(Store store, List<String> keys) {
         keys.forEach(key -> store.set(bytes(key), bytes("v"), SetCondition.ALWAYS));
+    }
+
+    /** Sorts the keys, because AssertJ takes seconds to compare thousands of them in any order. */
+    private static void assertSameKeys(List<String> found, List<String> expected) {
+        assertThat(found.stream().sorted().toList())
+                .isEqualTo(expected.stream().sorted().toList());
     }
 }

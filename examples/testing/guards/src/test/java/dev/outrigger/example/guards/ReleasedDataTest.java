@@ -252,24 +252,17 @@ final class ReleasedDataTest {
                 .toList();
     }
 
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void secretsAreRead(String release) throws IOException {
-        Path file = ReleaseSample.unpack(release, "kv", directory).data().resolve("secrets.keystore");
-        byte[] released = Files.readAllBytes(file);
-        try (Keystore keystore = open(file, PASSWORD)) {
-            assertThat(keystore.value(GREETING).map(SecretValue::reveal)).contains("Grüße \"世界\"");
-            assertThat(file).as("reading changes nothing").hasBinaryContent(released);
-        }
-    }
-
+    /** One test reads and changes, because each opening of a released keystore takes seconds. */
     @ParameterizedTest
     @MethodSource(RELEASES)
     @Tag("integration")
-    void secretsSurviveAChange(String release) throws IOException {
+    void secretsAreReadAndSurviveAChange(String release) throws IOException {
         Path file = ReleaseSample.unpack(release, "kv", directory).data().resolve("secrets.keystore");
+        byte[] released = Files.readAllBytes(file);
         List<SecretEntry> entries;
         try (Keystore keystore = open(file, PASSWORD)) {
+            assertThat(keystore.value(GREETING).map(SecretValue::reveal)).contains("Grüße \"世界\"");
+            assertThat(file).as("reading changes nothing").hasBinaryContent(released);
             entries = keystore.entries();
             keystore.put(new SecretKey("new"), SecretValue.of("value"));
         }
