@@ -104,7 +104,8 @@ class ReferenceTest {
 
     @Test
     void theTablesOfThreadsHaveThoseOfTheCode() throws IOException {
-        Set<String> threads = stringsPassedTo(call -> call.owner.endsWith("Thread"));
+        Set<String> threads =
+                stringsPassedTo(method("BackgroundCall", "<init>").or(call -> call.owner.endsWith("Thread")));
         threads.removeIf(name -> !name.startsWith("outrigger-"));
         stringsPassedTo(method("DaemonThreadPool", ".*")
                         .or(method("ParallelCalls", "<init>"))
