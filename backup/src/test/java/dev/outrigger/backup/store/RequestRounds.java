@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,8 @@ public final class RequestRounds implements MemoryStore.Hook, AutoCloseable {
 
     /** A thread that was just woken still looks as if it waited. */
     private static final int QUIET_LOOKS = 5;
+
+    private static final Pattern SOCKET_WAIT = Pattern.compile("(?i)poll|kqueue|selector|uring|watch");
 
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private final List<List<Request>> rounds = new CopyOnWriteArrayList<>();
@@ -100,7 +103,7 @@ public final class RequestRounds implements MemoryStore.Hook, AutoCloseable {
 
     private static boolean waitsForSockets(ThreadInfo thread) {
         return Arrays.stream(thread.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().matches("(?i).*(poll|kqueue|selector|uring|watch).*"));
+                .anyMatch(frame -> SOCKET_WAIT.matcher(frame.getClassName()).find());
     }
 
     private synchronized void answer() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Gives each {@code @TempDir} its real path, as messages name it. On macOS, temporary files are behind a symbolic link. */
-final class RealTempDirectories implements TempDirFactory {
+public final class RealTempDirectories implements TempDirFactory {
 
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {

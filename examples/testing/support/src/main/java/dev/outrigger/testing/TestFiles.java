@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class TestFiles {
 
     /** A file system in memory, which Linux has. */
-    private static final Path MEMORY = Path.of("/dev/shm");
+    static final Path MEMORY = Path.of("/dev/shm");
 
     private TestFiles() {}
 
@@ -49,14 +49,19 @@ public final class TestFiles {
     /** Returns the content of all files below a directory, by path, with one character for each byte. */
     public static Map<String, String> contents(Path directory) throws IOException {
         Map<String, String> contents = new TreeMap<>();
-        if (Files.exists(directory)) {
-            try (Stream<Path> found = Files.walk(directory)) {
-                for (Path file : found.filter(Files::isRegularFile).toList()) {
-                    contents.put(Systems.withSlashes(directory.relativize(file)), Files.readString(file, ISO_8859_1));
-                }
-            }
+        for (Path file : filesBelow(directory)) {
+            contents.put(Systems.withSlashes(directory.relativize(file)), Files.readString(file, ISO_8859_1));
         }
         return contents;
+    }
+
+    private static List<Path> filesBelow(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> found = Files.walk(directory)) {
+            return found.filter(Files::isRegularFile).toList();
+        }
     }
 
     /** Returns how much space a directory takes on the disk. A sparse file takes less than its length. */
@@ -82,9 +87,10 @@ public final class TestFiles {
     }
 
     public static void link(Path from, Path to) throws IOException {
-        for (String file : contents(from).keySet()) {
-            Files.createDirectories(to.resolve(file).getParent());
-            Files.createLink(to.resolve(file), from.resolve(file));
+        for (Path file : filesBelow(from)) {
+            Path link = to.resolve(from.relativize(file));
+            Files.createDirectories(link.getParent());
+            Files.createLink(link, file);
         }
     }
 

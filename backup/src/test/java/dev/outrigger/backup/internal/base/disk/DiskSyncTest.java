@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.RealTempDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DiskSyncTest {
 
-    @TempDir
+    @TempDir(factory = RealTempDirectories.class)
     private Path directory;
 
     private final CountedFileSystem fileSystem = new CountedFileSystem();

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.base.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.outrigger.testing.RealTempDirectories;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -21,7 +22,7 @@ class LinuxFileSystemTest {
 
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
 
-    @TempDir
+    @TempDir(factory = RealTempDirectories.class)
     private Path directory;
 
     @Test

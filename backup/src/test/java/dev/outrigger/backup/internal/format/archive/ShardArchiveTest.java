@@ -65,8 +65,7 @@ class ShardArchiveTest {
 
         TestArchive.of(file).extract(directory);
 
-        assertThat(directory.resolve("data"))
-                .hasBinaryContent(file.opener().open().readAllBytes());
+        assertSameContent(directory.resolve("data"), file);
     }
 
     @ParameterizedTest
@@ -122,8 +121,7 @@ class ShardArchiveTest {
 
         assertThat(archive.expected().entries()).isEqualTo(1_000);
         for (ShardFile file : files) {
-            assertThat(directory.resolve(file.path()))
-                    .hasBinaryContent(file.opener().open().readAllBytes());
+            assertSameContent(directory.resolve(file.path()), file);
         }
     }
 
@@ -162,8 +160,7 @@ class ShardArchiveTest {
         TestArchive.of(files).extract(directory);
 
         for (ShardFile file : files) {
-            assertThat(directory.resolve(file.path()))
-                    .hasBinaryContent(file.opener().open().readAllBytes());
+            assertSameContent(directory.resolve(file.path()), file);
         }
     }
 
@@ -427,5 +424,12 @@ class ShardArchiveTest {
         public int read(byte[] buffer, int offset, int length) {
             return length;
         }
+    }
+
+    /** AssertJ's {@code hasBinaryContent} reads single bytes, which is slow for large files. */
+    private static void assertSameContent(Path restored, ShardFile original) throws IOException {
+        assertThat(Files.readAllBytes(restored))
+                .as("%s", restored)
+                .isEqualTo(original.opener().open().readAllBytes());
     }
 }

@@ -45,8 +45,9 @@ record TestArchive(byte[] bytes, ArchiveSummary expected) {
     /** Returns a file with content that compresses a little. */
     static ShardFile file(String path, int length) {
         byte[] content = new byte[length];
+        int salt = path.hashCode();
         for (int i = 0; i < length; i++) {
-            content[i] = (byte) ((i * 31) ^ (i >> 7) ^ path.hashCode());
+            content[i] = (byte) ((i * 31) ^ (i >> 7) ^ salt);
         }
         return file(path, content);
     }
