@@ -88,8 +88,7 @@ public final class RouteClashes {
         return false;
     }
 
-    /** Returns the same route at another path. */
-    public static Route at(PathTemplate path, Route route) {
+    private static Route at(PathTemplate path, Route route) {
         return new Route(
                 route.method(),
                 path,

@@ -211,4 +211,8 @@ final class AgentSettings {
     private static boolean isNone(String value) {
         return value.equalsIgnoreCase("none");
     }
+
+    static boolean isTrue(Settings settings, String name) {
+        return choice(settings, name, "false", "true").equals("true");
+    }
 }

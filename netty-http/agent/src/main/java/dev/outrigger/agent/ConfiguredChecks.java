@@ -75,8 +75,7 @@ final class ConfiguredChecks {
     }
 
     private static boolean isOptional(Settings settings, String prefix) {
-        boolean optional = AgentSettings.choice(settings, prefix + "optional", "false", "true")
-                .equals("true");
+        boolean optional = AgentSettings.isTrue(settings, prefix + "optional");
         if (optional) { // Without a comparison, the check could never fail.
             requireBeside(settings, prefix + "optional", prefix + "attribute");
         }

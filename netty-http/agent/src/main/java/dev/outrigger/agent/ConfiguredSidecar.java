@@ -48,7 +48,7 @@ final class ConfiguredSidecar {
             }
         }
         ConfiguredChecks.addAll(settings, sidecar);
-        if (AgentSettings.choice(settings, "maintenance", "false", "true").equals("true")) {
+        if (AgentSettings.isTrue(settings, "maintenance")) {
             // The library refuses this too, but its error recommends Java methods, which the agent's users cannot call.
             if (settings.value(Setting.TOKEN_FILE).isEmpty()
                     && !address(settings).getAddress().isLoopbackAddress()) {

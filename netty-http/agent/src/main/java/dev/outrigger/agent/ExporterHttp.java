@@ -102,7 +102,7 @@ final class ExporterHttp {
         Set<String> metricsPaths = metricsPaths(settings);
         tls.ifPresent(ofFile -> sidecar.tls(ofFile.with(settings)));
         if (restricted) {
-            if (isTrue(settings, "maintenance")) {
+            if (AgentSettings.isTrue(settings, "maintenance")) {
                 AgentSettings.refuse(
                         settings,
                         "maintenance",
@@ -114,7 +114,7 @@ final class ExporterHttp {
         if (restricted || password.isPresent()) {
             metricsPaths.forEach(sidecar::anonymous);
         }
-        if (isTrue(settings, "explain-rules")) {
+        if (AgentSettings.isTrue(settings, "explain-rules")) {
             if (restricted) {
                 // Only warns, since an error would stop the metrics too. The route stays off even on loopback, where it
                 // would show what a password protects.
@@ -140,9 +140,5 @@ final class ExporterHttp {
         metricsPath.ifPresent(paths::add);
         paths.add(ExporterRoutes.METRICS);
         return paths;
-    }
-
-    private static boolean isTrue(Settings settings, String name) {
-        return AgentSettings.choice(settings, name, "false", "true").equals("true");
     }
 }

@@ -6,7 +6,6 @@ import dev.outrigger.http.Operation;
 import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.http.internal.RouteClashes;
 import dev.outrigger.json.JsonSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +40,7 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
         for (Route route : routes) {
             if (isMetrics(route)) {
                 Route metrics = guard.map(password -> password.protect(route)).orElse(route);
-                metricsPaths.forEach(path -> edited.add(RouteClashes.at(PathTemplate.of(path), metrics)));
+                metricsPaths.forEach(path -> edited.add(at(path, metrics)));
             } else {
                 edited.add(givingWay(route));
             }
@@ -60,7 +59,7 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
             Agent.LOG.warn(
                     "The exporter's file has the metrics at {}, so the agent serves its own route at {}", usual, path);
         }
-        return RouteClashes.at(PathTemplate.of(path), route);
+        return at(path, route);
     }
 
     /** Returns jmx_exporter's health route. Here it needs no password, since it reveals no more than {@code /ping}. */
@@ -73,5 +72,16 @@ record ExporterRoutes(Set<String> metricsPaths, Optional<PasswordGuard> guard) i
                 .describedBy(
                         Operation.of("health").responses(200, "The process runs.", Response.TEXT, JsonSchema.string()))
                 .handledBy(request -> healthy);
+    }
+
+    private static Route at(String path, Route route) {
+        return new Route(
+                route.method(),
+                PathTemplate.of(path),
+                route.access(),
+                route.lane(),
+                route.summary(),
+                route.operation(),
+                route.handler());
     }
 }

@@ -1,6 +1,5 @@
 package dev.outrigger.agent;
 
-import dev.outrigger.text.ObjectNames;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.util.HashMap;
@@ -49,7 +48,7 @@ final class JvmMBeanServer extends ReadOnlyMBeanServer {
 
     /** Rules see the keys in the order of registration, and the platform registers the canonical name. */
     private static ObjectName nameOf(PlatformManagedObject mxbean) {
-        return ObjectNames.exact(mxbean.getObjectName().getCanonicalName());
+        return objectName(mxbean.getObjectName().getCanonicalName());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.outrigger.agent;
 
-import dev.outrigger.text.ObjectNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlatformMBeanView extends ReadOnlyMBeanServer {
 
-    private static final ObjectName RUNTIME = ObjectNames.exact("java.lang:type=Runtime");
+    private static final ObjectName RUNTIME = objectName("java.lang:type=Runtime");
 
     /** Identifies the platform's server. Unlike the other MBeans of the JVM, a host cannot register this one in a server of its own. */
-    private static final ObjectName DIAGNOSTIC_COMMAND = ObjectNames.exact("com.sun.management:type=DiagnosticCommand");
+    private static final ObjectName DIAGNOSTIC_COMMAND = objectName("com.sun.management:type=DiagnosticCommand");
 
     private static final PlatformMBeanView VIEW = new PlatformMBeanView(PlatformMBeanView::allServers, false);
     private static final PlatformMBeanView STRICT_VIEW = new PlatformMBeanView(PlatformMBeanView::allServers, true);

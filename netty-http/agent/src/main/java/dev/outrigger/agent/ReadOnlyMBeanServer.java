@@ -4,6 +4,7 @@ import java.util.Set;
 import javax.management.Attribute;
 import javax.management.AttributeList;
 import javax.management.MBeanServer;
+import javax.management.MalformedObjectNameException;
 import javax.management.NotificationFilter;
 import javax.management.NotificationListener;
 import javax.management.ObjectInstance;
@@ -13,6 +14,14 @@ import javax.management.loading.ClassLoaderRepository;
 
 /** Refuses all operations that metrics and checks do not need, which includes all that could change the host. */
 abstract class ReadOnlyMBeanServer implements MBeanServer {
+
+    static ObjectName objectName(String text) {
+        try {
+            return new ObjectName(text);
+        } catch (MalformedObjectNameException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
 
     @Override
     public final ObjectInstance createMBean(String className, ObjectName name) {
