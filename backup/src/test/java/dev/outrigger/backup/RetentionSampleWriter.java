@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -107,7 +108,8 @@ final class RetentionSampleWriter {
         startKeepingOne(host, encrypts);
         host.operator.backUp("monday");
         host.advance(Duration.ofDays(1));
-        Recipients recipients = encrypts ? Recipients.parse(AgeKey.FIRST.recipient()) : Recipients.NONE;
+        Recipients recipients =
+                encrypts ? ParsedRecipients.parse(AgeKey.FIRST.recipient()).usable() : Recipients.NONE;
         new BackupRepository(
                         Location.parse(TEST_LOCATION),
                         host.node.store().newClient(),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.secrets.SecretValue;
 import java.security.GeneralSecurityException;
@@ -41,7 +42,7 @@ public record TestKey(String recipient, String identity) {
     }
 
     public Recipients recipients() {
-        return Recipients.parse(recipient);
+        return ParsedRecipients.parse(recipient).usable();
     }
 
     public Identities identities() {

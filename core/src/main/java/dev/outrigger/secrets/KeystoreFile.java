@@ -104,8 +104,7 @@ final class KeystoreFile {
     void replace(byte[] bytes) {
         Path target = target();
         try {
-            DurableFile.write(target, bytes);
-            DurableFile.forceDirectory(target.resolveSibling("."));
+            DurableFile.commit(target, bytes);
         } catch (IOException e) {
             throw notWritten(e);
         }

@@ -1,5 +1,6 @@
 package dev.outrigger.text;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,5 +25,11 @@ public class InvalidValueException extends IllegalArgumentException {
     /** Tells whether the error of a parser has this format. Other messages may be meant for programmers. */
     public static boolean isForOperators(Throwable error) {
         return String.valueOf(error.getMessage()).contains(EXPECTED);
+    }
+
+    /** Rewords an error for a value that comes from a stored file: {@code port: -1; it must be 0 to 65535}. Other messages stay as they are. */
+    public static String describeStoredValue(Throwable error) {
+        return String.valueOf(error.getMessage())
+                .replaceFirst(" " + Pattern.quote(EXPECTED) + "(.*)\\)", "; it must be $1");
     }
 }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.context.CurrentJob;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
@@ -145,10 +146,7 @@ final class RunningCheckpoint {
 
     private static Callable<DirectorySnapshot> failure(Throwable failure) {
         return () -> {
-            if (failure instanceof Error e) {
-                throw e;
-            }
-            throw (Exception) failure;
+            throw CaughtFailures.rethrow(failure);
         };
     }
 

@@ -45,7 +45,7 @@ final class StartupFileScan implements FilesAtStart {
             Set<TableName> tables = withFiles();
             readEarlier().ifPresent(tables::retainAll);
             found = Optional.of(Set.copyOf(tables));
-            DurableFile.write(
+            DurableFile.commit(
                     file(),
                     JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
                             .strings(
@@ -54,7 +54,6 @@ final class StartupFileScan implements FilesAtStart {
                                             .map(TableName::value)
                                             .sorted()
                                             .toList())));
-            DurableFile.forceDirectory(data.own);
         } catch (IOException e) {
             LOG.debug("{} cannot be written", file(), e); // Then the engine is unlikely to create files.
         }

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
+import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
@@ -63,11 +64,13 @@ final class CompleteRestore {
                 target,
                 plans,
                 Throttle.NONE,
+                Throttle.NONE,
                 1,
                 (location, id, file, reason) -> {
                     throw new Violation("a restore finds a damaged file", file + ": " + reason);
                 },
-                new RestorePriority());
+                new RestorePriority(),
+                new KnownFiles());
         RestoreRequest request = new RestoreRequest(
                 backup.id(), Location.parse(backup.location()), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());
         new RestorePlans(plans)

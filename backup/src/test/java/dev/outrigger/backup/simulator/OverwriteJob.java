@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
+import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
@@ -89,10 +90,12 @@ final class OverwriteJob extends SimulatedJob {
                 tables,
                 store,
                 Throttle.NONE,
+                Throttle.NONE,
                 1,
                 (location, damaged, file, damage) ->
                         simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
-                new RestorePriority());
+                new RestorePriority(),
+                new KnownFiles());
     }
 
     @Override

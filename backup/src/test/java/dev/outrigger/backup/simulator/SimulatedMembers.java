@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -119,7 +120,7 @@ final class SimulatedMembers implements MemberClient {
                             ReusableShards.of(written),
                             node.lastLock);
                     try {
-                        requests.get(request.id()).result = Optional.of(backup.run());
+                        requests.get(request.id()).result = Optional.of(backup.run(SnapshotSpaceLimit.unlimited()));
                     } finally {
                         written.addAll(0, backup.written());
                     }

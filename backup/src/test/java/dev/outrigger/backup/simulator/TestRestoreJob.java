@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
+import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
@@ -73,10 +74,12 @@ final class TestRestoreJob extends RestoreJob {
                 tables,
                 new MemoryPlanStore(),
                 Throttle.NONE,
+                Throttle.NONE,
                 1,
                 (location, damaged, file, damage) ->
                         simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
-                new RestorePriority());
+                new RestorePriority(),
+                new KnownFiles());
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {
                 BackupTable source = new BackupTable(backup.id(), table.name());

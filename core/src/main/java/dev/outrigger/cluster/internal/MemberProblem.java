@@ -57,7 +57,7 @@ public record MemberProblem(String reason, String message, String action, String
     }
 
     public boolean isCheck() {
-        return reason.startsWith("check:");
+        return reason.startsWith(CheckReport.REASON_PREFIX);
     }
 
     public boolean isGate() {
@@ -102,7 +102,7 @@ public record MemberProblem(String reason, String message, String action, String
         Set<String> reasons = new LinkedHashSet<>(report.reasons());
         for (CheckReport check : report.checks()) {
             if (check.degrades()) {
-                reasons.add("check:" + check.name());
+                reasons.add(check.reasonCode());
             }
         }
         if (report.shards().degrades() || report.shards().fault().isPresent()) {

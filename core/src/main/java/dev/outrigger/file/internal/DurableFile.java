@@ -88,6 +88,12 @@ public final class DurableFile {
         }
     }
 
+    /** Replaces the content of a file as {@link #write} does, and makes the rename durable. */
+    public static void commit(Path file, byte[] content) throws IOException {
+        write(file, content);
+        forceDirectory(file.toAbsolutePath().resolveSibling(""));
+    }
+
     private static void deleteQuietly(Path temporary, Exception reason) {
         try {
             Files.deleteIfExists(temporary);

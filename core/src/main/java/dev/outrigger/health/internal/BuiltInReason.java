@@ -56,7 +56,7 @@ public enum BuiltInReason {
             "When the work is done, end the maintenance on the status page of the node, or send DELETE to its maintenance route."),
 
     CHECK(
-            "check:NAME",
+            CheckReport.REASON_PREFIX + "NAME",
             "A critical check is failing. Depending on its options, it may have to pass several times in a row to recover.",
             "`message`, `action` and `details` in `/health/checks/NAME`.",
             "Do what the check's action or the end of its message says. If neither has advice, look up the check's name in the manual of the host."),
@@ -92,7 +92,7 @@ public enum BuiltInReason {
             "Find out whether the node is overloaded or short of memory. If the problem persists, restart the node."),
 
     CLUSTER_UP(
-            "check:cluster-up",
+            CheckReport.REASON_PREFIX + "cluster-up",
             "The cluster does not report this node as up, or the node cannot read the cluster's state.",
             "`/cluster/members`, on this node and on another member.",
             "Wait while the node joins or leaves its cluster. If the cluster reports it as down or removed, start it so that it joins again."),
@@ -104,7 +104,7 @@ public enum BuiltInReason {
             "Do what the check cluster-up advises."),
 
     TLS_CERTIFICATE(
-            "check:tls-certificate",
+            CheckReport.REASON_PREFIX + "tls-certificate",
             "A certificate in the sidecar's chain has expired or is not valid yet, or new certificate files cannot be loaded. The node keeps working.",
             "the machine's clock and the `outrigger.files` log. `curl --insecure` still connects, but does not verify the server, so use it only on the node itself.",
             "Replace the certificate and key files. The sidecar loads them within 5 seconds, without a restart. If the certificate should be valid today, correct the machine's clock instead."),

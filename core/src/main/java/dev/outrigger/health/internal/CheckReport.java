@@ -29,6 +29,9 @@ public record CheckReport(
         CheckTotals totals,
         Optional<Pauses.Job> excusedBy) {
 
+    /** Begins the reason code of each check. */
+    public static final String REASON_PREFIX = "check:";
+
     /** Returns this check as one whose last result is too old, since the monitor is dead. No pause excuses that. */
     CheckReport stale() {
         return new CheckReport(
@@ -60,5 +63,9 @@ public record CheckReport(
     /** Tells whether this check makes the node degraded. */
     public boolean degrades() {
         return status.isFailing() || status == CheckStatus.DEGRADED;
+    }
+
+    public String reasonCode() {
+        return REASON_PREFIX + name;
     }
 }

@@ -133,7 +133,7 @@ public record HealthReport(
         List<String> reasons = lifecycleAndGateReasons(isDraining());
         for (CheckReport check : checks) {
             if (check.preventsReadiness()) {
-                reasons.add("check:" + check.name());
+                reasons.add(check.reasonCode());
             }
         }
         for (CheckReport check : checks) {
@@ -180,7 +180,7 @@ public record HealthReport(
         List<String> reasons = lifecycleAndGateReasons(draining);
         for (CheckReport check : checks) {
             if (check.preventsReadiness() && trafficRule.counts(check)) {
-                reasons.add("check:" + check.name());
+                reasons.add(check.reasonCode());
             }
         }
         if (!trafficRule.memberUp()) {
@@ -255,7 +255,7 @@ public record HealthReport(
         }
         for (CheckReport check : checks) {
             if (check.excusedBy().isPresent()) {
-                warnings.add("check:" + check.name() + ": it "
+                warnings.add(check.reasonCode() + ": it "
                         + VerdictExplanation.excuse(check.excusedBy().get()));
             }
         }

@@ -123,7 +123,7 @@ final class TransitionHistory {
         List<String> reasons = new ArrayList<>(report.trafficReasons());
         for (CheckReport check : report.checks()) {
             if (check.last().isEmpty()) {
-                reasons.remove("check:" + check.name());
+                reasons.remove(check.reasonCode());
             }
         }
         if (report.shards().counts().isEmpty() && report.shards().fault().isEmpty()) {
@@ -145,7 +145,7 @@ final class TransitionHistory {
         return new Transition(
                 report.time(),
                 level(report, check),
-                "check:" + check.name(),
+                check.reasonCode(),
                 before.label(),
                 check.status().label(),
                 isHealthy ? "" : explanation.message(),

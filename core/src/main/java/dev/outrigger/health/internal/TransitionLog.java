@@ -47,7 +47,7 @@ final class TransitionLog {
 
     /** Returns a text such as {@code node-1: check:disk is unhealthy: read-only} or {@code node-1: the node is ready}. */
     static String message(String member, Transition change, HealthReport report) {
-        String subject = change.subject().startsWith("check:") ? change.subject() : "the node";
+        String subject = change.subject().startsWith(CheckReport.REASON_PREFIX) ? change.subject() : "the node";
         String message = change.subject().equals(TransitionHistory.TRAFFIC)
                 ? member + ": the node " + traffic(report)
                 : member + ": " + subject + " is " + change.to().replace('_', ' ') + readiness(change, report);

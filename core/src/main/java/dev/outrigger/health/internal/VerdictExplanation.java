@@ -23,7 +23,6 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     static final String QUICK_SHARD = "quick_shard";
     static final String MEMBER_NOT_UP = "member_not_up";
 
-    private static final String CHECK = "check:";
     private static final String GATE = "gate:";
     private static final String SHARDS = "shards";
 
@@ -39,8 +38,9 @@ public record VerdictExplanation(String message, Optional<String> action, Option
                 return new VerdictExplanation(job.label() + " has paused the host", BuiltInReason.PAUSE);
             }
         }
-        Optional<VerdictExplanation> named = reason.startsWith(CHECK)
-                ? report.check(reason.substring(CHECK.length())).map(VerdictExplanation::of)
+        Optional<VerdictExplanation> named = reason.startsWith(CheckReport.REASON_PREFIX)
+                ? report.check(reason.substring(CheckReport.REASON_PREFIX.length()))
+                        .map(VerdictExplanation::of)
                 : report.gates().stream()
                         .filter(gate -> reason.equals(GATE + gate.name()))
                         .findFirst()
@@ -265,10 +265,10 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         List<CheckReport> fatal =
                 report.checks().stream().filter(CheckReport::failsLiveness).toList();
         if (!fatal.isEmpty()) {
-            return join(report, fatal.stream().map(check -> CHECK + check.name()), forLog);
+            return join(report, fatal.stream().map(CheckReport::reasonCode), forLog);
         }
         Stream<String> checks =
-                report.checks().stream().filter(CheckReport::degrades).map(check -> CHECK + check.name());
+                report.checks().stream().filter(CheckReport::degrades).map(CheckReport::reasonCode);
         return join(
                 report, Stream.concat(checks, report.shards().degrades() ? Stream.of(SHARDS) : Stream.empty()), forLog);
     }
@@ -277,7 +277,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     private static String join(HealthReport report, Stream<String> reasons, boolean forLog) {
         return reasons.map(reason -> {
                     VerdictExplanation explanation = of(report, reason);
-                    if (forLog && reason.startsWith(CHECK)) {
+                    if (forLog && reason.startsWith(CheckReport.REASON_PREFIX)) {
                         return reason + ": " + explanation.firstSentence();
                     }
                     boolean withAction = forLog && report.lifecycle() != Lifecycle.DRAINING;

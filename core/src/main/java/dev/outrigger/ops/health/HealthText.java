@@ -33,7 +33,7 @@ final class HealthText {
     static String ready(String title, HealthReport report, DetailLevel detailLevel, List<String> warnings) {
         StringBuilder text = new StringBuilder();
         appendChecks(text, title, report, detailLevel, CheckReport::preventsReadiness);
-        Predicate<String> isCheck = reason -> reason.startsWith("check:");
+        Predicate<String> isCheck = reason -> reason.startsWith(CheckReport.REASON_PREFIX);
         report.reasons().stream()
                 .filter(isCheck.negate())
                 .forEach(reason -> text.append("[-]")

@@ -83,7 +83,7 @@ public final class ProblemTimes {
     /** Returns the status of the check that a reason names; healthy if it names none. */
     private static CheckStatus statusOf(HealthReport report, String reason) {
         for (CheckReport check : report.checks()) {
-            if (reason.equals("check:" + check.name())) {
+            if (reason.equals(check.reasonCode())) {
                 return check.status();
             }
         }

@@ -71,8 +71,7 @@ public record UnfinishedRestore(
                 .field("writer", writer.orElse(null))
                 .field("replaces", replaces)
                 .field("changed_tables", hasChangedTables));
-        DurableFile.write(file(own), (new String(fields, UTF_8).strip() + "\n" + restore.marker()).getBytes(UTF_8));
-        DurableFile.forceDirectory(own);
+        DurableFile.commit(file(own), (new String(fields, UTF_8).strip() + "\n" + restore.marker()).getBytes(UTF_8));
     }
 
     /** Tells the operator which restore is unfinished, and how to end it. Has no period at its end. */

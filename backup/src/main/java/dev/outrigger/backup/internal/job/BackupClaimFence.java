@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.RestoreFence;
@@ -35,7 +36,7 @@ final class BackupClaimFence implements RestoreFence {
     }
 
     @Override
-    public void beforeReading(EarlierWork earlier) throws IOException {
+    public void beforeReading(IoCall<Boolean> hasEarlierWork) throws IOException {
         if (control.isCanceled()) {
             return; // It only cleans up.
         }
@@ -43,7 +44,7 @@ final class BackupClaimFence implements RestoreFence {
             order.update();
             Optional<BackupClaim> queued = claims.read(job).filter(claim -> claim.state() == State.QUEUED);
             if (queued.isPresent()) {
-                begin(queued.get(), earlier);
+                begin(queued.get(), hasEarlierWork);
             }
         } catch (IOException e) {
             throw StoreException.of("the plan store", e);
@@ -52,7 +53,7 @@ final class BackupClaimFence implements RestoreFence {
         control.yieldIf(() -> order.isRevoked(job));
     }
 
-    private void begin(BackupClaim queued, EarlierWork earlier) throws IOException {
+    private void begin(BackupClaim queued, IoCall<Boolean> hasEarlierWork) throws IOException {
         List<RestorePlan> ahead =
                 order.restores().stream().filter(queued::yieldsTo).toList();
         for (RestorePlan plan : ahead) {
@@ -61,7 +62,7 @@ final class BackupClaimFence implements RestoreFence {
                 throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
             }
         }
-        if (control.task().fencingToken() > 1 && earlier.exists()) {
+        if (control.task().fencingToken() > 1 && hasEarlierWork.run()) {
             // After the retry of an ended job, that work is older than the claim, and may span a restore.
             // The claim stays until the job has failed, so that a waiting restore leaves the tables alone.
             throw new JobStoppedException(JobStoppedException.Reason.RESTORING);

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
@@ -253,7 +254,7 @@ public final class BackupRestoreOrder {
     private static boolean waitsForStore(Task job) {
         return job.state() == TaskState.PENDING
                 ? job.lastError().filter(StoreErrorFormat::describesWait).isPresent()
-                : TaskControl.isWaiting(job.progress().phase());
+                : WaitPhase.of(job.progress().phase()) == WaitPhase.STORE;
     }
 
     /** Tells whether this node knows that the claim of one of its jobs is revoked. Does not block. */

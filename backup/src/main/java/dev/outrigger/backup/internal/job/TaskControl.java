@@ -90,11 +90,6 @@ public final class TaskControl implements JobControl {
         this.progress = new JobProgress(context.task().progress(), System::nanoTime);
     }
 
-    /** Tells from the phase of a job that runs whether it waits for its store. */
-    public static boolean isWaiting(String phase) {
-        return WaitPhase.of(phase) == WaitPhase.STORE;
-    }
-
     /** Lets this attempt repeat requests during an outage, unless the job may not wait any more. Called before the attempt runs. */
     public void retryDuring(OutageTracker outages) {
         if (mayWait()) {

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -29,7 +29,7 @@ public record BackupWriteHistory(Supplier<Collection<Task>> jobs, Function<Task,
                         || job.state() == TaskState.FAILED
                         || (job.state() == TaskState.PENDING && job.waits() > 0)
                         || (job.state() == TaskState.RUNNING
-                                && TaskControl.isWaiting(job.progress().phase())))
+                                && WaitPhase.of(job.progress().phase()) == WaitPhase.STORE))
                 .filter(job -> locationOf.apply(job).filter(root::contains).isPresent())
                 .findFirst()
                 .map(job -> new Write(job.id(), job.state() == TaskState.COMPLETED, job.waits()));

@@ -10,10 +10,9 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoreCapabilities;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -146,17 +145,7 @@ public final class BackupCommit {
 
     /** Returns a tombstone without files, with a token that no writer has. */
     public Manifest tombstone(ManifestStatus status) {
-        return new Manifest(
-                id,
-                context.clock().instant().truncatedTo(ChronoUnit.MILLIS),
-                Optional.empty(),
-                context.product(),
-                context.newToken(),
-                status,
-                new StoreCapabilities(false, false),
-                "",
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+        return Manifest.tombstone(id, now, context.product(), context.newToken(), status);
     }
 }

@@ -11,7 +11,6 @@ import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -170,7 +169,8 @@ public final class ManifestBatchReader {
         try {
             Optional<ManifestStatus> known = tombstones.find(version);
             return known.isPresent()
-                    ? Optional.of(tombstone(entry.id(), known.get()))
+                    ? Optional.of(Manifest.tombstone(
+                            entry.id(), Instant.EPOCH, new Product("unknown", ""), "unknown", known.get()))
                     : readAndRemember(entry.id(), listed);
         } finally {
             done.run();
@@ -201,20 +201,5 @@ public final class ManifestBatchReader {
         } catch (BadManifestException e) {
             return false;
         }
-    }
-
-    private static Manifest tombstone(BackupId id, ManifestStatus status) {
-        return new Manifest(
-                id,
-                Instant.EPOCH,
-                Optional.empty(),
-                new Product("unknown", ""),
-                "unknown",
-                status,
-                new StoreCapabilities(false, false),
-                "",
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.Location;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -138,10 +138,6 @@ public final class TimedStoreCalls {
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // A check can throw only what its caller declares.
     private static <E extends Exception> E failureOf(ExecutionException e) {
-        Throwable cause = Objects.requireNonNull(e.getCause());
-        if (cause instanceof Error error) {
-            throw error;
-        }
-        return (E) cause;
+        return (E) CaughtFailures.rethrow(e.getCause());
     }
 }

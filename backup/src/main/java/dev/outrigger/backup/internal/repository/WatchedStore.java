@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.base.disk.IoAction;
 import dev.outrigger.backup.internal.base.disk.IoCall;
 import dev.outrigger.backup.internal.repository.RetryingListing.Listing;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
@@ -126,8 +127,7 @@ final class WatchedStore extends ReadForwardingStore {
 
     @Override
     public void delete(ObjectName name) throws IOException {
-        Action delete = () -> store.delete(name);
-        change(name, delete::call);
+        change(name, asCall(() -> store.delete(name)));
     }
 
     @Override
@@ -171,19 +171,15 @@ final class WatchedStore extends ReadForwardingStore {
         return store.sendLimits();
     }
 
-    @FunctionalInterface
-    private interface Action {
-
-        void run() throws IOException;
-
-        default boolean call() throws IOException {
-            run();
+    private static StoreWaitTracker.Call<Boolean, IOException> asCall(IoAction action) {
+        return () -> {
+            action.run();
             return true;
-        }
+        };
     }
 
-    private void send(Action request) throws IOException {
-        ask(request::call);
+    private void send(IoAction request) throws IOException {
+        ask(asCall(request));
     }
 
     private <T> T change(ObjectName name, StoreWaitTracker.Call<T, IOException> request) throws IOException {
@@ -227,8 +223,7 @@ final class WatchedStore extends ReadForwardingStore {
 
         @Override
         public void close() throws IOException {
-            Action close = in::close;
-            watch.call(close::call);
+            watch.call(asCall(in::close));
         }
     }
 
@@ -270,8 +265,7 @@ final class WatchedStore extends ReadForwardingStore {
 
         @Override
         protected void release(boolean committed) throws IOException {
-            Action close = sink::close;
-            watch.call(close::call);
+            watch.call(asCall(sink::close));
         }
     }
 }

@@ -99,7 +99,8 @@ final class S3OpenUploads {
      */
     void abort(OpenUpload upload) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            if (sendAbort(upload) && isGone(upload)) {
+            sendAbort(upload);
+            if (isGone(upload)) {
                 return;
             }
         }
@@ -109,18 +110,16 @@ final class S3OpenUploads {
                 "They take up space until a later cleanup removes them. If they stay, add a lifecycle rule that aborts incomplete uploads.");
     }
 
-    private boolean sendAbort(OpenUpload upload) throws IOException {
+    private void sendAbort(OpenUpload upload) throws IOException {
         try {
             bucket.client()
                     .abortMultipartUpload(abort -> abort.bucket(bucket.bucketName())
                             .key(bucket.key(upload.name()))
                             .uploadId(upload.id()));
-            return true;
         } catch (SdkException e) {
-            if (S3Errors.isNotFound(e)) {
-                return true;
+            if (!S3Errors.isNotFound(e)) {
+                throw bucket.failure(S3Operation.ABORT_UPLOAD, e);
             }
-            throw bucket.failure(S3Operation.ABORT_UPLOAD, e);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.tool;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
@@ -80,10 +79,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
     /** Refuses a directory that is not empty, or is inside the location, even through a link. Writes nothing. */
     static void requireUsable(Path directory, Location location) throws IOException {
         String name = "The directory " + PathArguments.show(directory) + " (--to)";
-        Path existing = directory;
-        while (!Files.exists(existing, NOFOLLOW_LINKS) && existing.getParent() != null) {
-            existing = existing.getParent();
-        }
+        Path existing = PathArguments.existingAround(directory);
         if (!Files.isDirectory(existing)) {
             throw new ToolException(
                     ExitCode.USAGE,

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.tool;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationFormatException;
@@ -93,5 +94,13 @@ record PathArguments(Invocation invocation) {
     static String show(Path path) {
         String text = path.toString();
         return hasLostCharacters(text) ? path.toUri().getPath().replaceFirst("(?<=.)/$", "") : text;
+    }
+
+    static Path existingAround(Path path) {
+        Path existing = path;
+        while (!Files.exists(existing, NOFOLLOW_LINKS) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        return existing;
     }
 }

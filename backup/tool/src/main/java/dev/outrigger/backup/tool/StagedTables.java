@@ -132,7 +132,7 @@ final class StagedTables {
                 directory.resolve(ToolRestore.FILE), restore.marker().getBytes(UTF_8), FileModes.inStaged(directory));
         DurableFile.forceDirectory(directory);
         steps.accept("note that " + table + " is verified");
-        DurableFile.write(directory.resolveSibling(VERIFIED), measure(directory).getBytes(UTF_8));
-        DurableFile.forceDirectory(directory.resolveSibling(""));
+        DurableFile.commit(
+                directory.resolveSibling(VERIFIED), measure(directory).getBytes(UTF_8));
     }
 }

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.tool;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTables.TableAction;
 import dev.outrigger.backup.internal.host.StoppedTables;
@@ -50,10 +48,10 @@ final class TargetDataDirectory implements AutoCloseable {
     static TargetDataDirectory find(
             Path directory, boolean isOneTable, boolean refusesTables, Location location, Consumer<String> steps)
             throws IOException {
-        if (!Files.isDirectory(existingAround(directory)) && !Files.isSymbolicLink(directory)) {
+        if (!Files.isDirectory(PathArguments.existingAround(directory)) && !Files.isSymbolicLink(directory)) {
             throw new ToolException(
                     ExitCode.USAGE,
-                    PathArguments.show(existingAround(directory))
+                    PathArguments.show(PathArguments.existingAround(directory))
                             + " is no directory. Give the data directory of the node in --to.");
         }
         TargetDataDirectory node =
@@ -84,14 +82,6 @@ final class TargetDataDirectory implements AutoCloseable {
         this.isOneTable = isOneTable;
         this.location = location;
         this.tables = tables;
-    }
-
-    private static Path existingAround(Path path) {
-        Path existing = path;
-        while (!Files.exists(existing, NOFOLLOW_LINKS) && existing.getParent() != null) {
-            existing = existing.getParent();
-        }
-        return existing;
     }
 
     private void reserve() throws IOException {
@@ -153,7 +143,7 @@ final class TargetDataDirectory implements AutoCloseable {
 
     /** Fails if these tables cannot be put in place, or a node could not use them there. Changes nothing. */
     void requireRestorable(List<TableName> restored) throws IOException {
-        Extraction.requireOutside(directory, existingAround(tables.own()), location);
+        Extraction.requireOutside(directory, PathArguments.existingAround(tables.own()), location);
         if (Files.exists(directory)) {
             Extraction.requireOutside(directory, directory, location);
         }
@@ -208,7 +198,9 @@ final class TargetDataDirectory implements AutoCloseable {
         if (!isRoot()) {
             return; // Other users need permissions, as the node does. A volume may belong to root and their group.
         }
-        Path model = Files.exists(directory) && !Files.exists(tables.own()) ? directory : existingAround(tables.own());
+        Path model = Files.exists(directory) && !Files.exists(tables.own())
+                ? directory
+                : PathArguments.existingAround(tables.own());
         String owner = Files.getOwner(model).getName();
         if (!owner.equals("root")) {
             throw refusal("would get files that only root can read, but " + PathArguments.show(model)

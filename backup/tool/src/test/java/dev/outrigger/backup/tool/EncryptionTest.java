@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
@@ -26,7 +27,7 @@ class EncryptionTest extends ToolTestBase {
 
     @BeforeEach
     void encryptABackup() throws Exception {
-        backups.recipients = Recipients.parse(FIRST.recipient());
+        backups.recipients = ParsedRecipients.parse(FIRST.recipient()).usable();
         backup = backups.small("b1");
         FIRST.writeTo(home.resolve("first"));
         SECOND.writeTo(home.resolve("second"));

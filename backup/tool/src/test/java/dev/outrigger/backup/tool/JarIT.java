@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ProjectFiles;
@@ -68,7 +68,7 @@ class JarIT extends ToolTestBase {
 
     @Test
     void theJarDecrypts() throws Exception {
-        backups.recipients = Recipients.parse(AgeKey.FIRST.recipient());
+        backups.recipients = ParsedRecipients.parse(AgeKey.FIRST.recipient()).usable();
         backups.small("b1");
         AgeKey.FIRST.writeTo(home.resolve("key"));
 

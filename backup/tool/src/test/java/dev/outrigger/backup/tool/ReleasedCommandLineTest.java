@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -228,7 +229,7 @@ class ReleasedCommandLineTest extends ToolTestBase {
         backups.edit("cut-cluster-metadata.json", text -> text.substring(0, 20));
         backups.backup("later");
         backups.edit("later-cluster-metadata.json", text -> text.replace("reader_version\":1", "reader_version\":99"));
-        backups.recipients = Recipients.parse(AgeKey.FIRST.recipient());
+        backups.recipients = ParsedRecipients.parse(AgeKey.FIRST.recipient()).usable();
         backups.small("secret");
         backups.recipients = Recipients.NONE;
         Files.writeString(home.resolve("key"), TestBackups.KEY);

@@ -26,15 +26,12 @@ final class Match {
 
         private static final long serialVersionUID = 1;
 
-        private final String reason;
-
         private TooCostlyException(String reason) {
             super(reason, null, false, false);
-            this.reason = reason;
         }
 
         RuleOutcome.Lost loss(Rule rule) {
-            return new RuleOutcome.Lost(rule, reason);
+            return new RuleOutcome.Lost(rule, String.valueOf(getMessage()));
         }
     }
 

@@ -26,10 +26,6 @@ public final class RuleCache {
         this.leaf = leaf;
     }
 
-    public Leaf leaf() {
-        return leaf;
-    }
-
     /**
      * Returns false if the rules drop every primitive or boxed number, {@code BigInteger} and {@code BigDecimal} at this
      * leaf, so that an attribute of such a type need not be read.

@@ -172,7 +172,7 @@ class RandomPlansTest {
             Leaf leaf = new Leaf(any(WORDS), List.of(new Leaf.Key("k", any(WORDS))), List.of(), any(WORDS), null);
             RuleCache cache = rules.cache(leaf);
             for (Object value : VALUES) {
-                compare(rules, cache, value);
+                compare(rules, leaf, cache, value);
             }
             kinds.merge(
                     cache.wantsNumbers() ? cache.forNumbers().getClass().getSimpleName() : "Dropped", 1, Integer::sum);
@@ -183,7 +183,7 @@ class RandomPlansTest {
                 .allSatisfy((kind, count) -> assertThat(count).as(kind).isGreaterThan(plans / 20));
     }
 
-    private static void compare(RuleSet rules, RuleCache cache, Object value) {
+    private static void compare(RuleSet rules, Leaf leaf, RuleCache cache, Object value) {
         RuleOutcome outcome = cache.apply(value);
         if (outcome.toString().contains("backtracks") || outcome.toString().contains("too costly")) {
             // The naive match might never end.
@@ -195,7 +195,7 @@ class RandomPlansTest {
                         : outcome.getClass().getSimpleName());
         String expected;
         try {
-            expected = naive(rules, cache.leaf(), value);
+            expected = naive(rules, leaf, value);
         } catch (MatchBudget.ExceededException e) {
             return; // The plan has seen without backtracking that the pattern cannot match.
         }
@@ -203,7 +203,7 @@ class RandomPlansTest {
                 || (value instanceof Number && !cache.wantsNumbers() && outcome instanceof Series)) {
             throw new AssertionError("The rules "
                     + rules.rules().stream().map(Rule::fields).toList() + " gave '" + actual + "' instead of '"
-                    + expected + "' for " + cache.leaf().text(false) + ": " + value);
+                    + expected + "' for " + leaf.text(false) + ": " + value);
         }
     }
 

@@ -150,11 +150,8 @@ public final class DiskSync implements AutoCloseable {
 
     private void rethrowFailure() throws IOException {
         Exception first = failure.get();
-        if (first instanceof IOException io) {
-            throw io;
-        }
-        if (first instanceof RuntimeException runtime) {
-            throw runtime;
+        if (first != null) {
+            throw CaughtFailures.rethrowIo(first);
         }
     }
 

@@ -37,16 +37,6 @@ public record Recipients(List<String> keys) {
         }
     }
 
-    /**
-     * Parses what a user has typed.
-     *
-     * @param texts each is a key, or the text of a file with one key in each line and comments
-     * @throws IllegalArgumentException if a key is malformed, or a text has none
-     */
-    public static Recipients parse(String... texts) {
-        return ParsedRecipients.parse(texts).usable();
-    }
-
     /** Reads what {@link #write} has written. */
     public static Recipients read(JsonObject json) {
         return json.optionalStrings(FIELD).map(Recipients::new).orElse(NONE);

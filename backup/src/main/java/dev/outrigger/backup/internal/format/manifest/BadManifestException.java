@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.Sentences;
 import java.time.DateTimeException;
 
@@ -77,8 +78,7 @@ public final class BadManifestException extends Exception implements ExpectedFai
         if (failure instanceof ArithmeticException || failure instanceof NumberFormatException) {
             return "a number is malformed or too large";
         }
-        // Records word their errors as wrong arguments. Reword them, since these values come from a stored file.
-        return String.valueOf(failure.getMessage()).replaceFirst(" \\(expected: (.*)\\)", "; it must be $1");
+        return InvalidValueException.describeStoredValue(failure);
     }
 
     public Kind kind() {

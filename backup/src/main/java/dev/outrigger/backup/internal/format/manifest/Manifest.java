@@ -64,6 +64,22 @@ public record Manifest(
         }
     }
 
+    /** Returns a tombstone without files. */
+    public static Manifest tombstone(BackupId id, Instant time, Product product, String token, ManifestStatus status) {
+        return new Manifest(
+                id,
+                time,
+                Optional.empty(),
+                product,
+                token,
+                status,
+                new StoreCapabilities(false, false),
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
     public Manifest withStatus(ManifestStatus other) {
         return new Manifest(
                 id, timestamp, origin, product, token, other, capabilities, location, tables, lockedUntil, deletion);

@@ -18,12 +18,10 @@ final class DeadlineFile {
     /** Hidden, so that no release takes it for data of the host if the state directory is beside the tables. */
     private static final String NAME = ".deadlines.json";
 
-    private final Path directory;
     private final Path file;
     private Map<String, OutstandingRun> stored = Map.of(); // guarded by this
 
     DeadlineFile(Path directory) {
-        this.directory = directory;
         this.file = directory.resolve(NAME);
     }
 
@@ -47,8 +45,7 @@ final class DeadlineFile {
             return;
         }
         try {
-            DurableFile.write(file, OutstandingRun.encode(runs));
-            DurableFile.forceDirectory(directory);
+            DurableFile.commit(file, OutstandingRun.encode(runs));
             stored = runs;
         } catch (IOException e) { // The check of the state directory reports a full disk, and calls again.
             LOG.debug("The deadlines of scheduled jobs cannot be recorded now", e);

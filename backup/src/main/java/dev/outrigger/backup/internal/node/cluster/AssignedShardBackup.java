@@ -74,11 +74,6 @@ public final class AssignedShardBackup {
         this.fence = new LockFence(repository, request, lock, context.parallelShards());
     }
 
-    /** Writes the shards without a limit on the disk space of the snapshot. */
-    public ShardBackupResult run() throws Exception {
-        return run(SnapshotSpaceLimit.unlimited());
-    }
-
     /**
      * Writes the shards.
      *

@@ -3,12 +3,12 @@ package dev.outrigger.backup.internal.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
+import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.node.http.JobJson;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
@@ -174,7 +174,7 @@ public final class HttpMemberClient implements MemberClient {
                                 progress.longValue("done_bytes"),
                                 progress.optionalLong("total_bytes"),
                                 progress.optionalString("phase")
-                                        .filter(TaskControl::isWaiting)
+                                        .filter(text -> WaitPhase.of(text) == WaitPhase.STORE)
                                         .isPresent()))
                         .orElseGet(Running::new);
         };

@@ -410,4 +410,9 @@ public final class CatalogRoutes {
         }
         return Repositories.parseLocation(text);
     }
+
+    static WriterName writer(Request request, WriterName own) throws RejectedRequestException {
+        return ErrorMapping.parse(
+                () -> request.query().first("writer").map(WriterName::new).orElse(own));
+    }
 }

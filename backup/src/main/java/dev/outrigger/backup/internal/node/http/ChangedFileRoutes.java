@@ -74,7 +74,7 @@ public final class ChangedFileRoutes {
     }
 
     private Response list(Request request) throws IOException, RejectedRequestException {
-        WriterName writer = writer(request);
+        WriterName writer = CatalogRoutes.writer(request, services.backup().writer());
         Location location = CatalogRoutes.location(request);
         request.notes().operation("list changed files").backend(location.toString());
         String cursor = request.query().first("cursor").orElse("");
@@ -92,7 +92,7 @@ public final class ChangedFileRoutes {
 
     private Response delete(Request request) throws IOException, RejectedRequestException {
         TableName table = ErrorMapping.parse(() -> new TableName(request.pathParameter("table")));
-        WriterName writer = writer(request);
+        WriterName writer = CatalogRoutes.writer(request, services.backup().writer());
         Location location = CatalogRoutes.location(request);
         // Required, so that a request which is delayed or repeated removes no record that the operator has not seen.
         String version = request.query()
@@ -113,12 +113,5 @@ public final class ChangedFileRoutes {
                 location,
                 removed);
         return Response.empty(204);
-    }
-
-    private WriterName writer(Request request) throws RejectedRequestException {
-        return ErrorMapping.parse(() -> request.query()
-                .first("writer")
-                .map(WriterName::new)
-                .orElse(services.backup().writer()));
     }
 }

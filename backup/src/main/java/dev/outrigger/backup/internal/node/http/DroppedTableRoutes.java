@@ -76,7 +76,7 @@ public final class DroppedTableRoutes {
 
     private Response put(Request request) throws IOException, RejectedRequestException {
         TableName table = table(request);
-        WriterName writer = writer(request);
+        WriterName writer = CatalogRoutes.writer(request, tables.writer());
         Location location = CatalogRoutes.location(request);
         jobResponse.requireAccepting(); // Before the start the host does not know its tables.
         request.notes().operation("dropped table " + table).backend(location.toString());
@@ -85,7 +85,7 @@ public final class DroppedTableRoutes {
 
     private Response delete(Request request) throws IOException, RejectedRequestException {
         TableName table = table(request);
-        WriterName writer = writer(request);
+        WriterName writer = CatalogRoutes.writer(request, tables.writer());
         Location location = CatalogRoutes.location(request);
         request.notes().operation("undo dropped table " + table).backend(location.toString());
         tables.remove(table, writer, location);
@@ -94,10 +94,5 @@ public final class DroppedTableRoutes {
 
     private static TableName table(Request request) throws RejectedRequestException {
         return ErrorMapping.parse(() -> new TableName(request.pathParameter("table")));
-    }
-
-    private WriterName writer(Request request) throws RejectedRequestException {
-        return ErrorMapping.parse(
-                () -> request.query().first("writer").map(WriterName::new).orElse(tables.writer()));
     }
 }

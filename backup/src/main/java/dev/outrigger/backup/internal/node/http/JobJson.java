@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.node.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.job.queue.TaskCodec;
+import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;
@@ -37,8 +37,7 @@ public final class JobJson {
                 .field("updated_at", task.updatedAt())
                 .field("finished_at", task.finishedAt().orElse(null))
                 .encodedField("result", result.orElse("null").getBytes(UTF_8));
-        if (task.state() == TaskState.RUNNING
-                && TaskControl.isWaiting(task.progress().phase())) {
+        if (task.state() == TaskState.RUNNING && WaitPhase.of(task.progress().phase()) == WaitPhase.STORE) {
             json.field("waits_for_store", true);
         }
     }

@@ -55,8 +55,7 @@ final class LockWriteSchedule {
             try {
                 ticker.sleep(left);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw Interrupts.toIoException(e);
+                throw Interrupts.restoreFlag(e);
             }
         }
     }

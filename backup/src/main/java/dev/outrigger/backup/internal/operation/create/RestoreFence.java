@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.base.disk.IoCall;
 import java.io.IOException;
 
 /**
@@ -11,14 +12,8 @@ public interface RestoreFence {
     /** A fence that never stops an attempt, for tables that are never restored. */
     RestoreFence NONE = new RestoreFence() {};
 
-    /** Asks the store whether an earlier attempt has left work that this one would continue. */
-    @FunctionalInterface
-    interface EarlierWork {
-        boolean exists() throws IOException;
-    }
-
-    /** Called before the attempt takes its lock and reads a table. */
-    default void beforeReading(EarlierWork earlier) throws IOException {}
+    /** Called before the attempt takes its lock and reads a table. The call asks the store whether an earlier attempt has left work to continue. */
+    default void beforeReading(IoCall<Boolean> hasEarlierWork) throws IOException {}
 
     /** Called when all tables are read. A later restore cannot change the backup. */
     default void beforeCommit() throws IOException {}

@@ -147,8 +147,7 @@ public final class RunningTables implements AutoCloseable {
             try {
                 changes.acquire();
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw Interrupts.toIoException(e);
+                throw Interrupts.restoreFlag(e);
             }
         }
         return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
@@ -202,7 +203,7 @@ public final class ShardBackup {
                 }
             } catch (Exception | Error e) {
                 stop(e); // This must happen before the next shard gets a permit.
-                throw Subtask.rethrow(e instanceof NotRead ? failure.get() : e);
+                throw CaughtFailures.rethrow(e instanceof NotRead ? failure.get() : e);
             }
         }
     }

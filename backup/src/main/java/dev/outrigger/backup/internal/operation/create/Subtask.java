@@ -1,13 +1,12 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.concurrent.Waits;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import org.jspecify.annotations.Nullable;
 
 /** A part of a job that another thread may run. Nobody interrupts it, since that would close the host's files. Safe for use by many threads. */
 final class Subtask<T> {
@@ -56,15 +55,7 @@ final class Subtask<T> {
         try {
             return task.get();
         } catch (ExecutionException e) {
-            throw rethrow(e.getCause());
+            throw CaughtFailures.rethrow(e.getCause());
         }
-    }
-
-    /** Throws an error, and returns any other failure for the caller to throw. Jobs decide by its type, so it is not wrapped. */
-    static Exception rethrow(@Nullable Throwable failure) {
-        if (failure instanceof Error error) {
-            throw error;
-        }
-        return (Exception) Objects.requireNonNull(failure);
     }
 }

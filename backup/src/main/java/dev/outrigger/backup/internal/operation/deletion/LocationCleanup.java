@@ -106,19 +106,15 @@ public final class LocationCleanup {
      * @throws IOException if the store fails; the next cleanup continues
      */
     public CleanupResult run(Optional<BackupId> givenUp) throws IOException {
-        return run(givenUp, List.of());
+        return run(givenUp, List.of(), SweepReadPolicy.ALWAYS);
     }
 
     /**
      * Runs the cleanup after a retention rule has deleted backups.
      *
      * @param expired the backups that count as deleted, although a dry run has not stored their tombstones
+     * @param reading decides in which series the sweep reads piece lists to remove single pieces
      */
-    public CleanupResult run(Optional<BackupId> givenUp, Collection<BackupId> expired) throws IOException {
-        return run(givenUp, expired, SweepReadPolicy.ALWAYS);
-    }
-
-    /** @param reading decides in which series the sweep reads piece lists to remove single pieces */
     public CleanupResult run(Optional<BackupId> givenUp, Collection<BackupId> expired, SweepReadPolicy reading)
             throws IOException {
         return new Run(givenUp, Set.copyOf(expired), reading).result();

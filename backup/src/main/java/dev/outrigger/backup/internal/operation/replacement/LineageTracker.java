@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
@@ -153,8 +151,7 @@ public final class LineageTracker implements BackupOwnership {
     synchronized void save() throws IOException {
         byte[] content = record.encode();
         if (!Arrays.equals(content, stored)) {
-            DurableFile.write(file, content);
-            DurableFile.forceDirectory(requireNonNull(file.toAbsolutePath().getParent()));
+            DurableFile.commit(file, content);
             stored = content;
         }
     }

@@ -98,8 +98,7 @@ public final class ReplacementStateFile {
     }
 
     private void write(ReplacementState content) throws IOException {
-        DurableFile.write(file, JsonWriter.object(content::write));
-        DurableFile.forceDirectory(requireNonNull(file.toAbsolutePath().getParent()));
+        DurableFile.commit(file, JsonWriter.object(content::write));
     }
 
     synchronized void end() throws IOException {

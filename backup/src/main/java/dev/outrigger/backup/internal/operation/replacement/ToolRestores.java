@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreState.Unsettled;
@@ -159,8 +157,7 @@ public final class ToolRestores {
     }
 
     private void write(ToolRestoreState content) throws IOException {
-        DurableFile.write(file, JsonWriter.object(content::write));
-        DurableFile.forceDirectory(requireNonNull(file.toAbsolutePath().getParent()));
+        DurableFile.commit(file, JsonWriter.object(content::write));
     }
 
     /** Returns the restores that may end the replacement notice, the oldest first. */

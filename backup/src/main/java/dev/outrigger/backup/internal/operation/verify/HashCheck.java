@@ -81,8 +81,7 @@ final class HashCheck {
                 remember(ahead.pieces(), part.shard().orElseThrow(), known.begin());
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+            throw Interrupts.restoreFlag(e);
         }
     }
 

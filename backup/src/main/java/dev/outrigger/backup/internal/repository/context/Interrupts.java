@@ -27,4 +27,10 @@ public final class Interrupts {
         interrupted.initCause(cause);
         return interrupted;
     }
+
+    /** Sets the interrupt flag of the thread again, and returns the interrupt for the caller to throw. */
+    public static InterruptedIOException restoreFlag(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return toIoException(cause);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.context;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
@@ -188,10 +189,7 @@ public final class ParallelCalls {
             if (first instanceof OutOfMemoryError) {
                 throw new StoreException(Kind.WAIT, NO_MEMORY, first);
             }
-            if (first instanceof Error error) {
-                throw error;
-            }
-            throw (Exception) first;
+            throw CaughtFailures.rethrow(first);
         }
     }
 }

@@ -33,18 +33,6 @@ public record RestoreContext(
         Bounds.requireAtLeast(1, "parallel shards", parallelShards);
     }
 
-    /** Creates settings with one throttle for restores and test restores, and without known files. */
-    public RestoreContext(
-            String product,
-            RestoreTarget target,
-            PlanStore plans,
-            Throttle throttle,
-            int parallelShards,
-            DamageListener damageListener,
-            RestorePriority priority) {
-        this(product, target, plans, throttle, throttle, parallelShards, damageListener, priority, new KnownFiles());
-    }
-
     /** Returns the settings of a test restore, which stops when a restore needs the node. */
     public RestoreContext forTestRestore() {
         Throttle stopping = bytes -> {

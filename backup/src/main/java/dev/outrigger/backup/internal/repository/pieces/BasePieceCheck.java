@@ -62,8 +62,7 @@ final class BasePieceCheck {
         try {
             return store.findDamage(piece, TransferControl.NONE);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+            throw Interrupts.restoreFlag(e);
         }
     }
 

@@ -49,24 +49,18 @@ public final class FailedReadException extends StoreException {
         return description;
     }
 
-    /** Another request, which tells an unreadable file from a store that fails as a whole. */
-    @FunctionalInterface
-    public interface Comparison {
-        boolean succeeds() throws IOException;
-    }
-
     /**
-     * Repeats the read, and tells whether it fails each time while another request succeeds.
+     * Repeats the read, and tells whether it fails each time while another request succeeds. Then the file is unreadable, not the whole store.
      *
      * @throws IOException if the store fails in another way
      */
-    public boolean persistsWhile(Comparison other) throws IOException {
+    public boolean persistsWhile(IoCall<Boolean> otherSucceeds) throws IOException {
         for (int reads = 1; reads < READS; reads++) {
             try {
                 again.run();
                 return false;
             } catch (FailedReadException e) {
-                if (!other.succeeds()) {
+                if (!otherSucceeds.run()) {
                     return false;
                 }
             }

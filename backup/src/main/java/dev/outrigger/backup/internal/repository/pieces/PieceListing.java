@@ -31,23 +31,17 @@ public final class PieceListing implements Closeable {
     private final NavigableMap<String, Long> blocks = new TreeMap<>();
     private final MessageDigest sha256 = Digests.sha256();
 
-    /** Lists objects, ascending by name. */
-    @FunctionalInterface
-    interface Source {
-        void forEach(ObjectStore.Visitor visitor) throws IOException;
-    }
-
     /** Creates a listing without pieces. */
     public PieceListing(Path spoolDirectory) {
         this.hashes = new Spool(spoolDirectory);
     }
 
-    /** Called once. */
-    void fill(Source source, JobControl control) throws IOException {
-        source.forEach(object -> {
+    /** Returns the visitor for one listing of objects, ascending by name. */
+    ObjectStore.Visitor collector(JobControl control) {
+        return object -> {
             control.throwIfStopped();
             add(object);
-        });
+        };
     }
 
     private synchronized void add(StoredObject object) throws IOException {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.ObjectStore;
@@ -124,10 +125,9 @@ final class PieceReadQueue implements Closeable {
         try {
             return fetch.stored().get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+            throw Interrupts.restoreFlag(e);
         } catch (ExecutionException e) {
-            throw TaskFailure.rethrow(e.getCause());
+            throw CaughtFailures.rethrowIo(e.getCause());
         }
     }
 

@@ -126,12 +126,12 @@ public final class PieceStore {
 
     /** Fills a listing with the pieces of a series. */
     public void listAll(SeriesId series, PieceListing listing, JobControl control) throws IOException {
-        listing.fill(visitor -> store.forEach(PieceName.prefix(series), visitor), control);
+        store.forEach(PieceName.prefix(series), listing.collector(control));
     }
 
     /** Fills a listing with pieces of a series that are certainly not archived. See {@link ObjectStore#forEachReadable}. */
     public void listReadable(SeriesId series, PieceListing listing, JobControl control) throws IOException {
-        listing.fill(visitor -> store.forEachReadable(PieceName.prefix(series), visitor), control);
+        store.forEachReadable(PieceName.prefix(series), listing.collector(control));
     }
 
     /** Tells whether the list of a shard is intact, and each of its pieces is still the object that was written, and can be read now. */
@@ -194,8 +194,7 @@ public final class PieceStore {
         } catch (CorruptArchiveException e) {
             return Optional.of(e.damage());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+            throw Interrupts.restoreFlag(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
@@ -193,11 +194,10 @@ final class PieceUploads {
                 wait();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+            throw Interrupts.restoreFlag(e);
         }
         if (failure != null) {
-            throw TaskFailure.rethrow(failure);
+            throw CaughtFailures.rethrowIo(failure);
         }
         return uploads.isEmpty() || !uploads.element().ended
                 ? Optional.empty()

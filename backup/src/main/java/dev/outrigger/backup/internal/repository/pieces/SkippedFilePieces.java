@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import java.io.IOException;
@@ -111,10 +112,9 @@ final class SkippedFilePieces {
             }
             return true;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Interrupts.toIoException(e);
+            throw Interrupts.restoreFlag(e);
         } catch (ExecutionException e) {
-            throw TaskFailure.rethrow(e.getCause());
+            throw CaughtFailures.rethrowIo(e.getCause());
         } finally {
             tasks.forEach(task -> task.cancel(false));
         }

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AgeStreamsTest {
 
     private static final int CHUNK = 64 << 10;
-    private static final Recipients BOTH = Recipients.parse(ONLINE.recipient(), OFFLINE.recipient());
+    private static final Recipients BOTH =
+            ParsedRecipients.parse(ONLINE.recipient(), OFFLINE.recipient()).usable();
 
     /** The reader looks one byte ahead, in a buffer that first holds the header too. */
     @Test
@@ -79,10 +80,12 @@ class AgeStreamsTest {
         String b = OFFLINE.recipient();
 
         assertThat(List.of(
-                        Recipients.parse(b, a, a),
-                        Recipients.parse(a + ", " + b),
-                        Recipients.parse("Public key: " + a + "\n", " " + b.toUpperCase(Locale.ROOT)),
-                        Recipients.parse("\uFEFF# online\r\n" + a + "\r\n\r\n# offline\r\n" + b + "\r\n")))
+                        ParsedRecipients.parse(b, a, a).usable(),
+                        ParsedRecipients.parse(a + ", " + b).usable(),
+                        ParsedRecipients.parse("Public key: " + a + "\n", " " + b.toUpperCase(Locale.ROOT))
+                                .usable(),
+                        ParsedRecipients.parse("\uFEFF# online\r\n" + a + "\r\n\r\n# offline\r\n" + b + "\r\n")
+                                .usable()))
                 .containsOnly(BOTH);
     }
 
@@ -102,11 +105,13 @@ class AgeStreamsTest {
                         " ",
                         "no key")
                 .forEach((text, found) -> assertThatIllegalArgumentException()
-                        .isThrownBy(() -> Recipients.parse(OFFLINE.recipient(), text))
+                        .isThrownBy(() -> ParsedRecipients.parse(OFFLINE.recipient(), text)
+                                .usable())
                         .withMessageMatching("Cannot use a recipient: (line \\d|it) has " + Pattern.quote(found) + ".*")
                         .withMessageNotContaining(
                                 ONLINE.identity().substring(20, 30).toLowerCase(Locale.ROOT)));
-        assertThatIllegalArgumentException().isThrownBy(Recipients::parse);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ParsedRecipients.parse().usable());
     }
 
     @Test

@@ -15,7 +15,9 @@ class TypedKeysTest {
     @ParameterizedTest
     @ValueSource(strings = {"KEY # online", "KEY\t#online", "\"KEY\"", "'KEY' # online", "\u00a0KEY\u200b\r"})
     void whatSurroundsAKeyDoesNotCount(String line) {
-        assertThat(Recipients.parse(line.replace("KEY", ONLINE.recipient()))).isEqualTo(ONLINE.recipients());
+        assertThat(ParsedRecipients.parse(line.replace("KEY", ONLINE.recipient()))
+                        .usable())
+                .isEqualTo(ONLINE.recipients());
         assertThat(Identities.parse(line.replace("KEY", ONLINE.identity())).recipients())
                 .containsExactly(ONLINE.recipient());
     }
@@ -40,7 +42,8 @@ class TypedKeysTest {
                 "age1yubikey1qwt50d05nh5vutpdzmlg5wn80xq5negm4uj9ghv0snvdd3yysf5yw3rhl3t"
             })
     void aRecipientOfAnotherTypeIsSkipped(String other) {
-        assertThat(Recipients.parse(other + "\n" + ONLINE.recipient())).isEqualTo(ONLINE.recipients());
+        assertThat(ParsedRecipients.parse(other + "\n" + ONLINE.recipient()).usable())
+                .isEqualTo(ONLINE.recipients());
     }
 
     /** With a 1 in place of an l, a key has the form of a plugin's. */

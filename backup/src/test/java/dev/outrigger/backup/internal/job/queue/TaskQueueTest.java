@@ -347,7 +347,10 @@ class TaskQueueTest {
 
     @Test
     void onlyTheLastEndedTasksAreKept() {
-        ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.historyLimit(2));
+        ManualTaskQueue manual = ManualTaskQueue.of(builder -> {
+            builder.historyLimit = 2;
+            return builder;
+        });
         Task first = manual.enqueue("note", "1");
         manual.enqueue("note", "2");
         manual.enqueue("note", "3");

@@ -24,6 +24,7 @@ import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
@@ -354,7 +355,7 @@ class ClusterTableBackupTest {
                 fixture.control,
                 ReusableShards.of(List.of()),
                 new LastReadLock());
-        assertThatThrownBy(backup::run)
+        assertThatThrownBy(() -> backup.run(SnapshotSpaceLimit.unlimited()))
                 .isInstanceOf(BackupConflictException.class)
                 .hasMessageContaining("finds no lock file that lets it write");
         fixture.assertEmpty("forged");

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;
@@ -191,7 +192,7 @@ final class FakeMemberClient implements MemberClient {
                     earlier(job),
                     lastLocks.computeIfAbsent(job.member, any -> new LastReadLock()));
             try {
-                job.progress = new Done(backup.run());
+                job.progress = new Done(backup.run(SnapshotSpaceLimit.unlimited()));
             } finally {
                 job.written = backup.written();
             }

@@ -13,6 +13,7 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
@@ -82,7 +83,7 @@ class SleepingMemberTest {
                                             new RecordingControl(),
                                             ReusableShards.of(List.of()),
                                             new LastReadLock())
-                                    .run();
+                                    .run(SnapshotSpaceLimit.unlimited());
                             end.complete("done");
                         } catch (Exception e) {
                             end.complete(e.getClass().getSimpleName());

@@ -28,6 +28,7 @@ import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceList;
@@ -274,7 +275,7 @@ final class SkippingNode {
             try {
                 ShardBackupResult result = new AssignedShardBackup(
                                 process, request, repository, control, ReusableShards.of(List.of()), lastLock)
-                        .run();
+                        .run(SnapshotSpaceLimit.unlimited());
                 return new Done(ShardBackupResult.parse(
                         TaskResult.of(result::writeTo).object().orElseThrow(), request));
             } catch (Exception e) {

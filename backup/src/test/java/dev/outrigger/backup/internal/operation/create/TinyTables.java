@@ -24,6 +24,7 @@ import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
+import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -296,7 +297,7 @@ final class TinyTables {
             try {
                 return new Done(new AssignedShardBackup(
                                 process, request, repository, JobControl.NONE, ReusableShards.of(List.of()), lastLock)
-                        .run());
+                        .run(SnapshotSpaceLimit.unlimited()));
             } catch (Exception e) {
                 return new Failed(e.toString());
             }

@@ -18,6 +18,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
@@ -127,7 +128,7 @@ class DeletionReasonTest {
         location.crashAfter("PUT_IF_ABSENT " + TestLocation.lockName("own"), TestLocation.NODE, "own");
         deletion(repository.dryRun()).begin(B1, false);
         List<BackupId> expired = expiration(repository.dryRun()).run(Optional.of(KEEP_ONE));
-        CleanupResult result = location.dryCollection().run(Optional.empty(), expired);
+        CleanupResult result = location.dryCollection().run(Optional.empty(), expired, SweepReadPolicy.ALWAYS);
 
         assertThat(result.deleted()).containsExactly(B1);
         assertThat(result.givenUp()).hasSize(1);

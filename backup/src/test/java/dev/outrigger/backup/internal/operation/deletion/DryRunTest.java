@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,7 +64,7 @@ class DryRunTest {
         List<BackupId> expired = new BackupExpiration(location.context(), at, JobControl.NONE)
                 .run(Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())));
         return new LocationCleanup(location.context(), at, TestLocation.jobs(), JobControl.NONE)
-                .run(Optional.empty(), expired);
+                .run(Optional.empty(), expired, SweepReadPolicy.ALWAYS);
     }
 
     private List<Object> everything() throws IOException {

@@ -180,7 +180,7 @@ class LocationCleanupTest {
         location.write("shard-0-lost-b9.tar.zst", "nobody's".getBytes(UTF_8));
         List<StoredObject> before = location.allObjects();
         int unfinished = location.unfinished();
-        CleanupResult tried = location.dryCollection().run(Optional.empty(), List.of());
+        CleanupResult tried = location.dryCollection().run(Optional.empty());
         assertThat(location.allObjects()).isEqualTo(before);
         assertThat(location.unfinished()).isEqualTo(unfinished).isPositive();
         assertThat(tried.deleted()).containsExactly(new BackupId("deleted"));

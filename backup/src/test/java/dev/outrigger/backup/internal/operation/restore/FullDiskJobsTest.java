@@ -149,9 +149,11 @@ class FullDiskJobsTest {
                 target,
                 plans,
                 Throttle.NONE,
+                Throttle.NONE,
                 2,
                 (location, backup, file, reason) -> {},
-                new RestorePriority());
+                new RestorePriority(),
+                new KnownFiles());
         RestoreRequest request =
                 new RestoreRequest(ID, TestRepository.MEMORY, List.of(), RestoreMode.OVERWRITE, Map.of());
         RestorePlan plan = new RestorePlanner(context, repository(store), (table, shard) -> true)

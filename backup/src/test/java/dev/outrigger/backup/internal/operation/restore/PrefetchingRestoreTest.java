@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
 import dev.outrigger.backup.internal.repository.context.Retries;
+import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
@@ -57,9 +58,11 @@ class PrefetchingRestoreTest {
                 fixture.tables,
                 fixture.plans,
                 Throttle.NONE,
+                Throttle.NONE,
                 1,
                 (location, id, file, reason) -> reported.add(file.name()),
-                new RestorePriority());
+                new RestorePriority(),
+                new KnownFiles());
         new RestorePlans(fixture.plans)
                 .create(new RestorePlanner(context, repository(store), (table, shard) -> true)
                         .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA));

@@ -118,9 +118,11 @@ public final class RestoreFixture {
                 target,
                 plans,
                 Throttle.NONE,
+                Throttle.NONE,
                 parallelShards,
                 (location, backup, file, reason) -> {},
-                new RestorePriority());
+                new RestorePriority(),
+                new KnownFiles());
     }
 
     public static RestoreRequest request(RestoreMode mode) {

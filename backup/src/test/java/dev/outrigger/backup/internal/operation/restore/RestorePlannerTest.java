@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.repository.context.RejectedRequestException
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.context.RestorePriority;
+import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
@@ -248,9 +249,11 @@ class RestorePlannerTest {
                 fixture.tables,
                 plans,
                 Throttle.NONE,
+                Throttle.NONE,
                 1,
                 (location, backup, file, reason) -> {},
-                new RestorePriority());
+                new RestorePriority(),
+                new KnownFiles());
     }
 
     @Test

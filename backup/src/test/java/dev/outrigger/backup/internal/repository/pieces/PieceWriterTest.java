@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
@@ -88,7 +89,7 @@ class PieceWriterTest {
     @MethodSource("failures")
     void theFailureOfOnePieceReachesTheShardAsItIs(Throwable failure) throws Exception {
         before(Operation.COMMIT, "-5.zst", name -> {
-            throw TaskFailure.rethrow(failure);
+            throw CaughtFailures.rethrowIo(failure);
         });
 
         assertThatThrownBy(this::writeFirst).isSameAs(failure);

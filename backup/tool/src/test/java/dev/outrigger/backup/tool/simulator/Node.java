@@ -5,7 +5,7 @@ import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
@@ -113,7 +113,7 @@ final class Node {
                                                 .filter(StoreErrorFormat::describesWait)
                                                 .isPresent()
                                 : job.state() == TaskState.RUNNING
-                                        && TaskControl.isWaiting(job.progress().phase()));
+                                        && WaitPhase.of(job.progress().phase()) == WaitPhase.STORE);
     }
 
     private static boolean isBackup(Task job) {

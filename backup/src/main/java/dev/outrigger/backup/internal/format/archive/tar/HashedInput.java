@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
 import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.base.disk.CaughtFailures;
 import dev.outrigger.file.internal.Digests;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,11 +50,8 @@ final class HashedInput extends BlockInputStream {
 
     /** Throws the failure of the source again, if it has failed. */
     void rethrowFailure() throws IOException {
-        if (failure instanceof IOException io) {
-            throw io;
-        }
-        if (failure instanceof RuntimeException runtime) {
-            throw runtime;
+        if (failure != null) {
+            throw CaughtFailures.rethrowIo(failure);
         }
     }
 
