@@ -7,6 +7,7 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
@@ -61,7 +62,7 @@ class BackupExpirationTest {
         List<BackupId> expired = new BackupExpiration(
                         location.context(), location.repository(location.store).dryRun(), control)
                 .run(Optional.of(KEEP_ONE));
-        CleanupResult removed = location.dryCollection().run(Optional.empty(), expired);
+        CleanupResult removed = location.dryCollection().run(Optional.empty(), expired, SweepReadPolicy.ALWAYS);
         assertThat(location.allObjects()).isEqualTo(before);
 
         assertThat(expired).containsExactly(new BackupId("b1"), new BackupId("b2"));
