@@ -15,7 +15,7 @@ drive=$WINEPREFIX/drive_c
 clone='My Projects/jürgen'
 address=http://127.0.0.1:8080
 java=(wine "$work/jdk/Library/lib/jvm/bin/java.exe" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
-tests=(-pl 'netty-http/agent,backup/tool' -am '-Dtest=*OnWindowsTest,DiskSyncTest,KeystoreTest,RunFileTest')
+tests=(-pl 'netty-http/agent,backup/tool' -am '-Dtest=*OnWindowsTest,ParallelFileSyncTest,KeystoreTest,RunFileTest')
 
 about_maven() { mvn --batch-mode --version 2>&1 | sed -n "s/.*$1\([^ ]*\).*/\1/p"; }
 

@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
-import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.node.KeysCheck;
@@ -21,7 +21,7 @@ record BackupKeys(
         boolean unsignedAccepted,
         boolean clearAllowed,
         ParsedRecipients parsedRecipients,
-        Optional<HostIdentities> privateKeys) {
+        Optional<ReloadingIdentities> privateKeys) {
 
     static final BackupKeys NONE =
             new BackupKeys(Optional.empty(), List.of(), false, false, ParsedRecipients.NONE, Optional.empty());
@@ -80,7 +80,7 @@ record BackupKeys(
         }
         recipients().keys().forEach(BackupKeys::requireUsable);
         parsedRecipients.notes().forEach(note -> LOG.warn("{}", note));
-        Identities identities = privateKeys.map(HostIdentities::atStart).orElse(Identities.NONE);
+        Identities identities = privateKeys.map(ReloadingIdentities::atStart).orElse(Identities.NONE);
         if (recipients().encrypt()) {
             log(identities);
         }

@@ -25,13 +25,13 @@ import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
 import dev.outrigger.backup.internal.node.BackupWriteHistory;
 import dev.outrigger.backup.internal.node.ClosedTablesCheck;
-import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
-import dev.outrigger.backup.internal.node.http.BackupOverview;
+import dev.outrigger.backup.internal.node.http.AllLocationsListing;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.CatalogRoutes;
 import dev.outrigger.backup.internal.node.http.ChangedFileRoutes;
@@ -47,7 +47,7 @@ import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementCheck;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
-import dev.outrigger.backup.internal.repository.ObjectStores;
+import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -115,8 +115,8 @@ public final class Backups implements Extension, AutoCloseable {
     /** One worker for each of the six types of long tasks, one for short tasks, and one for the cleanup after canceled tasks. */
     private static final int WORKERS = 8;
 
-    private final ObjectStores stores;
-    private final JobStores jobStores;
+    private final ObjectStoreFactory stores;
+    private final JobStateStores jobStores;
     private final StateDirectoryCheck stateCheck;
     private final Optional<KeysCheck> keysCheck;
     private final UnusedSettings unusedSettings;
@@ -155,15 +155,15 @@ public final class Backups implements Extension, AutoCloseable {
     private final ReplacementCheck replacementCheck;
     private final Optional<RestoreWait> restoreWait;
 
-    Backups(BackupsBuilder settings, JobStores jobStores) {
+    Backups(BackupsBuilder settings, JobStateStores jobStores) {
         this.jobStores = jobStores;
         this.stateCheck =
                 new StateDirectoryCheck(settings.stateDirectory, jobStores.plans()::unreadable, this::maintain);
         this.keysCheck = settings.keys.healthCheck();
-        this.stores = new ObjectStores(
+        this.stores = new ObjectStoreFactory(
                 AllowedLocations.of(settings.roots),
                 settings.s3InUse(),
-                settings.stateDirectory.resolve(JobStores.PARTS));
+                settings.stateDirectory.resolve(JobStateStores.PARTS));
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
         this.startedByHost = settings.startedByHost;
         this.closedTables = new ClosedTablesCheck(settings.source, settings.target);
@@ -349,8 +349,8 @@ public final class Backups implements Extension, AutoCloseable {
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, jobs, sidecar));
         routes.addAll(topology.routes(jobs, sidecar));
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
-        BackupOverview overview =
-                new BackupOverview(services, storedBackups, this::locations, this::node, locationCheck::requestFailed);
+        AllLocationsListing overview = new AllLocationsListing(
+                services, storedBackups, this::locations, this::node, locationCheck::requestFailed);
         routes.addAll(CatalogRoutes.of(storedBackups, overview, latest, jobs, sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
         routes.addAll(ChangedFileRoutes.of(services, sidecar));
@@ -390,13 +390,13 @@ public final class Backups implements Extension, AutoCloseable {
         }
     }
 
-    private BackupOverview.Node node() {
+    private AllLocationsListing.Node node() {
         Stream<Instant> byJobs = queue.tasks(RestoreTask.TYPE)
                 .filter(job -> job.state() == TaskState.COMPLETED)
                 .map(Task::updatedAt);
         Optional<Instant> restoredAt = Stream.concat(byJobs, services.toolRestores().learnedAt().stream())
                 .max(Comparator.naturalOrder());
-        return new BackupOverview.Node(
+        return new AllLocationsListing.Node(
                 services.backup().writer(),
                 scheduler.report().nextBackup(),
                 policies.paused(),

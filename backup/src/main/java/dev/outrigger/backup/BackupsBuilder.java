@@ -2,19 +2,19 @@ package dev.outrigger.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
 import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.SingleNodeTopology;
 import dev.outrigger.backup.internal.node.Topology;
+import dev.outrigger.backup.internal.node.cluster.ClusterContext;
 import dev.outrigger.backup.internal.node.cluster.ClusterTopology;
-import dev.outrigger.backup.internal.node.cluster.Membership;
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.backup.internal.node.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
@@ -361,7 +361,7 @@ public final class BackupsBuilder {
      *     it throws, the node has no key for now
      */
     public BackupsBuilder decryptWith(Supplier<SecretValue> keyFile) {
-        keySources.identities = Optional.of(HostIdentities.suppliedBy(requireNonNull(keyFile, "keyFile")));
+        keySources.identities = Optional.of(ReloadingIdentities.suppliedBy(requireNonNull(keyFile, "keyFile")));
         return this;
     }
 
@@ -379,7 +379,7 @@ public final class BackupsBuilder {
      * missing.
      */
     public BackupsBuilder identityFile(Path file) {
-        keySources.identities = Optional.of(HostIdentities.inFile(new KeyFile("identity file", file)));
+        keySources.identities = Optional.of(ReloadingIdentities.inFile(new KeyFile("identity file", file)));
         return this;
     }
 
@@ -542,7 +542,7 @@ public final class BackupsBuilder {
                     new SingleNodeTopology(services, ToolRestoreMarkers.read(source, target, roots));
         }
         PeerClient client = peerClient.orElseGet(() -> new PeerHttpClient(peers));
-        return new ClusterTopology.Factory(new Membership(
+        return new ClusterTopology.Factory(new ClusterContext(
                 placement.get(),
                 peers,
                 client,
@@ -721,7 +721,7 @@ public final class BackupsBuilder {
         RequiredLibraries.check(roots, keys.needJagged());
         BackupsValidation.check(this);
         DirectoryOverlapCheck.reserve(this);
-        JobStores jobStores = JobStores.open(stateDirectory, plans, clock.instant());
+        JobStateStores jobStores = JobStateStores.open(stateDirectory, plans, clock.instant());
         try {
             ZstdNativeLibrary.load(stateDirectory);
             return new Backups(this, jobStores);

@@ -2,7 +2,7 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;
 import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
@@ -25,7 +25,7 @@ final class DirectoryOverlapCheck {
         List<Location> locations = new ArrayList<>(settings.roots);
         locations.addAll(settings.policies.locations());
         for (TableLayout layout : List.of(TableLayout.of(settings.source), TableLayout.of(settings.target))) {
-            for (Path directory : JobStores.directories(settings.stateDirectory)) {
+            for (Path directory : JobStateStores.directories(settings.stateDirectory)) {
                 layout.reserve("the state of backups", directory);
             }
             for (String name : List.of(ReplacementStateFile.NAME, ToolRestores.NAME, RestoreWait.NAME)) {

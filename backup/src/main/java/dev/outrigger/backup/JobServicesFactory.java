@@ -10,14 +10,14 @@ import dev.outrigger.backup.internal.job.RestoreReadinessGate;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
-import dev.outrigger.backup.internal.node.JobStores;
+import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.operation.replacement.EmptiedDataDetector;
 import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
 import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
-import dev.outrigger.backup.internal.repository.ObjectStores;
+import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -51,8 +51,8 @@ final class JobServicesFactory {
     /** Creates the services. Reads the job history, so that metrics and known damage are available before the first request. */
     static JobServices services(
             BackupsBuilder settings,
-            ObjectStores stores,
-            JobStores jobStores,
+            ObjectStoreFactory stores,
+            JobStateStores jobStores,
             TaskQueue queue,
             Topology.Factory topology,
             NewClusterQuery members,
@@ -116,7 +116,7 @@ final class JobServicesFactory {
 
     private static EmptiedDataDetector filledTables(
             BackupsBuilder settings, Set<Location> locations, LineageTracker data) {
-        List<Path> reserved = new ArrayList<>(JobStores.directories(settings.stateDirectory));
+        List<Path> reserved = new ArrayList<>(JobStateStores.directories(settings.stateDirectory));
         for (Location location : locations) {
             if (location instanceof FileLocation file) {
                 reserved.add(file.directory());
@@ -146,7 +146,7 @@ final class JobServicesFactory {
                 new PieceSettings(
                         settings.policies::seriesLength,
                         PieceSettings.MAX_PIECE_BYTES,
-                        settings.stateDirectory.resolve(JobStores.PARTS)),
+                        settings.stateDirectory.resolve(JobStateStores.PARTS)),
                 names,
                 new KnownFiles(),
                 ownership);

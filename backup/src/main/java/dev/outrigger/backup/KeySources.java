@@ -1,9 +1,9 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
 import dev.outrigger.backup.internal.base.encryption.KeySettings;
 import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.log.Log;
@@ -30,7 +30,7 @@ final class KeySources {
     boolean unsignedAccepted;
     boolean clearAllowed;
     Optional<Source<ParsedRecipients>> recipients = Optional.empty();
-    Optional<HostIdentities> identities = Optional.empty();
+    Optional<ReloadingIdentities> identities = Optional.empty();
     private final List<Settings> operator = new ArrayList<>();
 
     /** Provides a key that the host has passed in code, or that is in a file. */
@@ -93,7 +93,7 @@ final class KeySources {
                 files.add(stored.file());
             }
         }
-        identities.flatMap(HostIdentities::usableFile).ifPresent(files::add);
+        identities.flatMap(ReloadingIdentities::usableFile).ifPresent(files::add);
         return files;
     }
 
@@ -117,7 +117,7 @@ final class KeySources {
         files.ifFileSet(
                 Setting.BACKUP_IDENTITY_FILE,
                 file -> identities =
-                        file.map(path -> HostIdentities.inFile(new KeyFile("backup-identity-file", path))));
+                        file.map(path -> ReloadingIdentities.inFile(new KeyFile("backup-identity-file", path))));
     }
 
     private void replaceAccepted(List<Path> paths) {

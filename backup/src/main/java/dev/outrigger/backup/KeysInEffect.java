@@ -2,9 +2,9 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.KeySources.InFile;
 import dev.outrigger.backup.KeySources.Source;
-import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.KeyFile;
 import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.ops.internal.BackupSettings;
@@ -71,8 +71,8 @@ final class KeysInEffect {
         } catch (IllegalArgumentException e) {
             return () -> false;
         }
-        Optional<HostIdentities> given = wanted.identities;
-        Optional<HostIdentities> used = keys.privateKeys();
+        Optional<ReloadingIdentities> given = wanted.identities;
+        Optional<ReloadingIdentities> used = keys.privateKeys();
         return () -> (given.isPresent() && used.isPresent())
                 ? used.get().hasKeysOf(given.get())
                 : (given.isEmpty() && used.isEmpty());

@@ -15,7 +15,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;
@@ -276,7 +276,7 @@ class PausedHostTest {
     }
 
     private String excuse() {
-        return engine().excusedBy().map(Pauses.Job::label).orElse("none");
+        return engine().excusedBy().map(JobPauses.Job::label).orElse("none");
     }
 
     /** Shows that the node was never dead, and that the next failure is not excused. */

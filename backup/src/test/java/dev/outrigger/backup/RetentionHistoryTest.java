@@ -7,7 +7,7 @@ import static dev.outrigger.backup.TestNode.problem;
 import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.ObjectStores;
+import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.spi.TableName;
@@ -43,14 +43,14 @@ class RetentionHistoryTest {
 
     private Path backups;
     private String location;
-    private ObjectStores stores;
+    private ObjectStoreFactory stores;
     private final List<TestNode> nodes = new ArrayList<>();
 
     @BeforeEach
     void createLocation() throws IOException {
         backups = Files.createDirectory(directory.resolve("backups")).toRealPath();
         location = fileUrl(backups);
-        stores = new ObjectStores(
+        stores = new ObjectStoreFactory(
                 AllowedLocations.of(List.of(Location.parse(location))),
                 S3Settings.builder().build(),
                 directory.resolve("parts"));

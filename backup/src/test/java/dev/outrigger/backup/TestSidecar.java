@@ -7,7 +7,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -60,7 +60,7 @@ final class TestSidecar implements Registrar, LibraryContext {
     volatile boolean laneClosed;
 
     /** Gets the pauses of the extension at the start. */
-    volatile Consumer<Pauses> watcher = pauses -> {};
+    volatile Consumer<JobPauses> watcher = pauses -> {};
 
     /** Whether the status does not tell which routes have moved. */
     volatile boolean earlierRelease;
@@ -85,7 +85,7 @@ final class TestSidecar implements Registrar, LibraryContext {
     }
 
     @Override
-    public void watch(Pauses pauses) {
+    public void watch(JobPauses pauses) {
         watcher.accept(pauses);
     }
 

@@ -2,9 +2,9 @@ package dev.outrigger.metrics;
 
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
@@ -31,11 +31,11 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
 
     /** Concatenates the items of a family that were recorded one by one. That is much faster than merging, which compares their labels. */
     @Override
-    protected List<CollectionResult> families(List<Recording> values) {
-        List<CollectionResult> families = new ArrayList<>(values.size());
+    protected List<FamilyResult> families(List<Recording> values) {
+        List<FamilyResult> families = new ArrayList<>(values.size());
         Map<String, RecordedSamples> joined = new HashMap<>();
         for (Recording recording : values) {
-            for (CollectionResult each : recording.results) {
+            for (FamilyResult each : recording.results) {
                 if (recording.itemOf != null && each instanceof Family item) {
                     RecordedSamples all = joined.computeIfAbsent(recording.itemOf, key -> {
                         RecordedSamples samples = new RecordedSamples(item.type(), 0);
@@ -52,8 +52,7 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
     }
 
     /** @param itemOf the key of the family, if the call has read only one of its items */
-    record Recording(
-            List<CollectionResult> results, @Nullable String itemOf) {}
+    record Recording(List<FamilyResult> results, @Nullable String itemOf) {}
 
     private record ListCall(MetricsSource source) implements HostCall<Recording> {
 
@@ -64,12 +63,12 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
 
         @Override
         public Result<Recording> run() throws Exception {
-            List<CollectionResult> complete = new ArrayList<>();
+            List<FamilyResult> complete = new ArrayList<>();
             List<FamilyCall> calls = new ArrayList<>();
             Map<String, Integer> names = new HashMap<>();
             for (MetricFamily family : source.collect()) {
                 if (family instanceof FailedFamily || (family instanceof Family wrapped && wrapped.fromRegistry())) {
-                    complete.add((CollectionResult) family);
+                    complete.add((FamilyResult) family);
                     continue;
                 }
                 try {
@@ -106,7 +105,7 @@ final class FamilyCalls extends SourceCalls<FamilyCalls.Recording> {
 
         @Override
         public Result<Recording> run() {
-            List<CollectionResult> results = family instanceof Family ofMBeans
+            List<FamilyResult> results = family instanceof Family ofMBeans
                     ? List.of(ofMBeans)
                     : SampleRecorder.record(metadata, family.samples());
             return Result.of(List.of(new Recording(results, null)));

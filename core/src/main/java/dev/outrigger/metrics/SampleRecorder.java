@@ -2,9 +2,9 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.Names;
@@ -42,7 +42,7 @@ final class SampleRecorder implements SampleWriter {
     }
 
     /** Reads a cursor to its end. Returns the family, and a {@link FailedFamily} if samples are missing. */
-    static List<CollectionResult> record(Metadata family, SampleCursor cursor) {
+    static List<FamilyResult> record(Metadata family, SampleCursor cursor) {
         ItemSamples.Cursor<?> items = cursor instanceof ItemSamples.Cursor<?> each ? each : null;
         SampleRecorder recorder =
                 new SampleRecorder(family, items == null ? 1 : Math.min(items.remaining(), MAX_SAMPLES));

@@ -12,7 +12,7 @@ import dev.outrigger.http.internal.TrustedProxies;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.internal.dispatch.AccessControl;
 import dev.outrigger.netty.internal.dispatch.AuthPolicy;
-import dev.outrigger.netty.internal.server.NettyThread;
+import dev.outrigger.netty.internal.server.OneShotNettyThread;
 import dev.outrigger.netty.internal.tls.TlsSource;
 import dev.outrigger.openapi.SecurityRequirements;
 import dev.outrigger.text.InvalidValueException;
@@ -148,7 +148,7 @@ final class AccessConfig {
                             + " with CertificateAuth, or requireClientCertificate().");
         }
         return settings.isPresent()
-                ? Optional.of(NettyThread.call(() -> settings.get().open(clock)))
+                ? Optional.of(OneShotNettyThread.call(() -> settings.get().open(clock)))
                 : Optional.empty();
     }
 

@@ -5,7 +5,7 @@ import dev.outrigger.cluster.internal.CallTracker;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.ClusterHealthCheck;
 import dev.outrigger.cluster.internal.ClusterHealthLog;
-import dev.outrigger.cluster.internal.Connectivity;
+import dev.outrigger.cluster.internal.ConnectivityChecks;
 import dev.outrigger.cluster.internal.LocalShards;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.health.CheckOptions;
@@ -41,7 +41,7 @@ final class ClusterModule {
             CheckOptions.readiness().interval(Duration.ofSeconds(5)).timeout(CallTracker.TIMEOUT);
 
     private final ProblemTimes problemTimes;
-    private final Connectivity connectivity;
+    private final ConnectivityChecks connectivity;
     private final Optional<ClusterLeave> leave;
     private final List<Route> routes = new ArrayList<>();
     private final List<MetricsSource> metrics = new ArrayList<>();
@@ -55,7 +55,7 @@ final class ClusterModule {
      */
     ClusterModule(SidecarConfig config, HealthMonitor monitor, LaneExecutor lane, EventLoopScheduler loop) {
         this.problemTimes = ProblemTimes.of(monitor, config.wallClock);
-        this.connectivity = Connectivity.start(List.copyOf(config.probes), config.peerCredentials, monitor);
+        this.connectivity = ConnectivityChecks.start(List.copyOf(config.probes), config.peerCredentials, monitor);
         this.leave = config.cluster.map(cluster ->
                 new ClusterLeave(cluster.provider(), monitor::drain, config.drainDelay, loop, AuditLog.toLogger()));
         routes.add(ConnectivityRoute.of(connectivity::reports));

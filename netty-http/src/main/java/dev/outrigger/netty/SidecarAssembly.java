@@ -8,7 +8,7 @@ import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
@@ -30,11 +30,11 @@ import dev.outrigger.netty.internal.server.AuditBacklog;
 import dev.outrigger.netty.internal.server.CachedClock;
 import dev.outrigger.netty.internal.server.ConnectionRegistry;
 import dev.outrigger.netty.internal.server.ListenerConfig;
+import dev.outrigger.netty.internal.server.ListenerContext;
 import dev.outrigger.netty.internal.server.ListenerStart;
 import dev.outrigger.netty.internal.server.NettyScheduler;
 import dev.outrigger.netty.internal.server.RateLimitedWarnings;
 import dev.outrigger.netty.internal.server.RequestRecorder;
-import dev.outrigger.netty.internal.server.ServerContext;
 import dev.outrigger.netty.internal.server.SidecarServer;
 import dev.outrigger.netty.internal.server.UnsentResponseLimit;
 import dev.outrigger.netty.internal.server.WorkerPools;
@@ -246,7 +246,7 @@ final class SidecarAssembly {
         EndpointTable endpoints = new EndpointTable(table, requestMetrics, config.access.authPolicy());
         List<ListenerConfig> listenerConfigs = new ArrayList<>();
         for (OpenListener open : listeners) {
-            ServerContext serverContext = new ServerContext(
+            ListenerContext serverContext = new ListenerContext(
                     config.limits,
                     new ConnectionRegistry(open.listener().maxConnections()),
                     new AuditBacklog(open.listener().maxConnections()),
@@ -465,7 +465,7 @@ final class SidecarAssembly {
         }
 
         @Override
-        public void watch(Pauses pauses) {
+        public void watch(JobPauses pauses) {
             monitor.watch(pauses);
         }
 

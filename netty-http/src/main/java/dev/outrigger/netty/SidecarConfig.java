@@ -5,7 +5,7 @@ import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.cluster.internal.CallTracker;
 import dev.outrigger.cluster.internal.ClusterStateCheck;
-import dev.outrigger.cluster.internal.Connectivity;
+import dev.outrigger.cluster.internal.ConnectivityChecks;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -179,7 +179,7 @@ final class SidecarConfig {
         if (probes.stream().anyMatch(other -> other.name().equals(probe.name()))) {
             throw new InvalidValueException("probe: '" + probe.name() + "'", "a name that no other probe has");
         }
-        Connectivity.registerIfRequired(probe, health);
+        ConnectivityChecks.registerIfRequired(probe, health);
         probes.add(probe);
     }
 

@@ -12,7 +12,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.http.internal.IpRange;
 import dev.outrigger.netty.internal.dispatch.AccessControl;
 import dev.outrigger.netty.internal.dispatch.AddressFilter;
-import dev.outrigger.netty.internal.server.EventTransport;
+import dev.outrigger.netty.internal.server.EventLoopTransport;
 import dev.outrigger.netty.internal.server.ExpectedResponses;
 import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.TestCertificates;
@@ -221,7 +221,7 @@ final class AddressFilterTest {
         try (TestServer server = TestServer.withTls(
                         new AccessControl(addressFilter, Optional.empty(), Set.of("a"), "test"),
                         Tls.pem(chain, key).open(InstantSource.system()),
-                        EventTransport.best(),
+                        EventLoopTransport.best(),
                         routes());
                 RawClient rejected = RawClient.from(OUTSIDE, server.address())) {
             assertThat(rejected.isClosedByServer()).isTrue();

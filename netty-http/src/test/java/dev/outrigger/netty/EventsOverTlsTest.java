@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.ServerSentEvent;
-import dev.outrigger.netty.internal.server.EventTransport;
+import dev.outrigger.netty.internal.server.EventLoopTransport;
 import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.RecordingEventFeed;
 import dev.outrigger.netty.internal.server.TestCertificates;
@@ -36,14 +36,14 @@ final class EventsOverTlsTest {
     private static final TestCertificates CERTIFICATES = TestCertificates.get();
 
     @Parameter
-    private EventTransport transport;
+    private EventLoopTransport transport;
 
     private final RecordingEventFeed feed = new RecordingEventFeed();
     private TestServer server;
     private RawClient client;
 
-    static Stream<EventTransport> transports() {
-        return Stream.of(EventTransport.best(), EventTransport.NIO);
+    static Stream<EventLoopTransport> transports() {
+        return Stream.of(EventLoopTransport.best(), EventLoopTransport.NIO);
     }
 
     @BeforeEach

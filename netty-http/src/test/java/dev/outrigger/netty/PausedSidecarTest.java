@@ -8,7 +8,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.HealthVerdict;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.ops.internal.LibraryContext;
 import dev.outrigger.settings.Settings;
 import java.time.Duration;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PausedSidecarTest {
 
     private static OpsSidecarBuilder builder() {
-        Pauses pauses = new Pauses();
-        pauses.begin(new Pauses.Job("backup job", "b1"));
+        JobPauses pauses = new JobPauses();
+        pauses.begin(new JobPauses.Job("backup job", "b1"));
         return OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)

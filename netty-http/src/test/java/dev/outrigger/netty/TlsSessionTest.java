@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.netty.internal.server.EventTransport;
+import dev.outrigger.netty.internal.server.EventLoopTransport;
 import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.netty.internal.server.TestServer;
@@ -29,14 +29,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clients that do more with a TLS session than to send requests, with each transport. */
 @ParameterizedClass
-@EnumSource(EventTransport.class)
+@EnumSource(EventLoopTransport.class)
 final class TlsSessionTest {
 
     private static final TestCertificates CERTIFICATES = TestCertificates.get();
     private static final String LARGE = "l".repeat(1024 * 1024);
 
     @Parameter
-    private EventTransport transport;
+    private EventLoopTransport transport;
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final CompletableFuture<Response> later = new CompletableFuture<>();

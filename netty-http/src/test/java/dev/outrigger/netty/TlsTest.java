@@ -16,7 +16,7 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.http.auth.CertificateAuth;
 import dev.outrigger.netty.internal.dispatch.AccessControl;
 import dev.outrigger.netty.internal.dispatch.AddressFilter;
-import dev.outrigger.netty.internal.server.EventTransport;
+import dev.outrigger.netty.internal.server.EventLoopTransport;
 import dev.outrigger.netty.internal.server.ExpectedResponses;
 import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.RecordingBodyStream;
@@ -99,7 +99,7 @@ final class TlsTest {
         return settings.open(InstantSource.system());
     }
 
-    private TestServer server(TlsSource source, EventTransport transport) {
+    private TestServer server(TlsSource source, EventLoopTransport transport) {
         return TestServer.withTls(
                 new AccessControl(AddressFilter.NONE, Optional.of(AUTH), Set.of(), "test"),
                 source,
@@ -108,7 +108,7 @@ final class TlsTest {
     }
 
     private TestServer server(Tls settings) {
-        return server(source(settings), EventTransport.best());
+        return server(source(settings), EventLoopTransport.best());
     }
 
     private static RawClient connect(TestServer server, SSLContext client, String... protocols) {
@@ -143,13 +143,13 @@ final class TlsTest {
         }
     }
 
-    static Stream<EventTransport> transports() {
-        return Stream.of(EventTransport.best(), EventTransport.NIO);
+    static Stream<EventLoopTransport> transports() {
+        return Stream.of(EventLoopTransport.best(), EventLoopTransport.NIO);
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void smallLargeAndStreamedResponsesArrive(EventTransport transport) {
+    void smallLargeAndStreamedResponsesArrive(EventLoopTransport transport) {
         try (TestServer server = server(source(Tls.pem(chain, key)), transport)) {
             assertThat(answer(server, CERTIFICATES.clientWithoutCertificate(), "GET /ping" + LAST))
                     .isEqualTo(ExpectedResponses.LAST_PONG);
@@ -163,7 +163,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void aConnectionIsKept(EventTransport transport) {
+    void aConnectionIsKept(EventLoopTransport transport) {
         try (TestServer server = server(source(Tls.pem(chain, key)), transport);
                 RawClient client = connect(server, CERTIFICATES.clientWithoutCertificate())) {
             for (int i = 0; i < 20; i++) {
@@ -325,7 +325,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void aMalformedRequestGetsAResponse(EventTransport transport) {
+    void aMalformedRequestGetsAResponse(EventLoopTransport transport) {
         try (TestServer server = server(source(Tls.pem(chain, key)), transport)) {
             for (String protocol : new String[] {"TLSv1.2", "TLSv1.3"}) {
                 try (RawClient client = connect(server, CERTIFICATES.clientWithoutCertificate(), protocol)) {
@@ -338,7 +338,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void aResponseThatIsNotReadIsReset(EventTransport transport) {
+    void aResponseThatIsNotReadIsReset(EventLoopTransport transport) {
         body.set(RecordingBodyStream.endless(16 * 1024));
         try (TestServer server = server(source(Tls.pem(chain, key)), transport);
                 RawClient client = connect(server, CERTIFICATES.clientWithoutCertificate())) {
@@ -357,7 +357,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void aTruncatedResponseIsReset(EventTransport transport) {
+    void aTruncatedResponseIsReset(EventLoopTransport transport) {
         body.set(RecordingBodyStream.failingAfter(1, new IOException()));
         try (TestServer server = server(source(Tls.pem(chain, key)), transport);
                 RawClient client = connect(server, CERTIFICATES.clientWithoutCertificate())) {
@@ -368,7 +368,7 @@ final class TlsTest {
     @Test
     void aNewCertificateIsForNewConnections() throws IOException {
         TlsSource source = source(Tls.pem(chain, key));
-        try (TestServer server = server(source, EventTransport.best());
+        try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithoutCertificate())) {
             assertThat(open.send("GET /ping" + NEXT).readUntil("pong")).isNotEmpty();
             Files.writeString(chain, CERTIFICATES.chain("renewed"));
@@ -383,7 +383,7 @@ final class TlsTest {
     void aCertificateWithoutItsKeyChangesNothing() throws IOException {
         TlsSource source = source(Tls.pem(chain, key));
         WatchedResource watched = source.watchedFiles().get(0);
-        try (TestServer server = server(source, EventTransport.best())) {
+        try (TestServer server = server(source, EventLoopTransport.best())) {
             Files.writeString(chain, CERTIFICATES.chain("renewed"));
             watched.refresh();
             watched.refresh();
@@ -400,7 +400,7 @@ final class TlsTest {
     @Test
     void aConnectionDoesNotOutliveTheTrustInIt() throws IOException {
         TlsSource source = source(withClients());
-        try (TestServer server = server(source, EventTransport.best());
+        try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("reader"))) {
             assertThat(open.send("GET /who" + NEXT).readUntil("reader")).startsWith("HTTP/1.1 200 ");
             Files.writeString(authorities, CERTIFICATES.chain("other-ca"));
@@ -414,7 +414,7 @@ final class TlsTest {
     @Test
     void aConnectionEndsWhenItsRequiredCertificateIsNotTrustedAnyMore() throws IOException {
         TlsSource source = source(withClients().requireClientCertificate());
-        try (TestServer server = server(source, EventTransport.best());
+        try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("writer"))) {
             assertThat(open.send("POST /write" + NEXT).readUntil("written")).startsWith("HTTP/1.1 200 ");
             Files.writeString(authorities, CERTIFICATES.chain("other-ca"));
@@ -427,7 +427,7 @@ final class TlsTest {
     void aConnectionEndsWhenItsRequiredCertificateExpires() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
         TlsSource source = withClients().requireClientCertificate().open(now::get);
-        try (TestServer server = server(source, EventTransport.best());
+        try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("reader"))) {
             assertThat(open.send("GET /ping" + NEXT).readUntil("pong")).startsWith("HTTP/1.1 200 ");
             now.set(now.get().plus(Duration.ofDays(3)));

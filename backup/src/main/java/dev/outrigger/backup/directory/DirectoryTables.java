@@ -2,8 +2,8 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.host.CompositeTableLayout;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
-import dev.outrigger.backup.internal.host.OpenLayouts;
 import dev.outrigger.backup.internal.host.StagedTableFinisher;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
@@ -16,7 +16,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogQueue;
 import java.io.Closeable;
@@ -225,7 +225,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             close();
             throw e;
         }
-        OpenLayouts.OF_PROCESS.add(data);
+        CompositeTableLayout.OF_PROCESS.add(data);
     }
 
     /**
@@ -237,7 +237,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     public void close() throws IOException {
         data.reopening.stop();
         checkpoints.stop();
-        OpenLayouts.OF_PROCESS.remove(data);
+        CompositeTableLayout.OF_PROCESS.remove(data);
         if (lock.isPresent()) {
             lock.get().close();
         }
@@ -505,7 +505,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private void revert(Staging staged) throws IOException {
         TableDirectorySwap exchange = exchange(staged.restore(), staged.table());
         if (failedExchanges.contains(staged)) {
-            Pauses.Pause pause = HostPauseRecorder.current().begin();
+            JobPauses.Pause pause = HostPauseRecorder.current().begin();
             try {
                 closeAndUndo(staged.table(), exchange);
             } finally {

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.host.DirectorySchema;
+import dev.outrigger.backup.internal.host.DirectoryMetadata;
 import dev.outrigger.backup.internal.host.TableFileModes;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.TableDescription;
@@ -26,7 +26,7 @@ final class SnapshotModes {
 
     TableDescription describe(TableName name, List<String> emptyDirectories, Consumer<String> warnings) {
         FileNamesText omitted = new FileNamesText();
-        TableDescription description = DirectorySchema.describe(emptyDirectories, files, directories, omitted::add);
+        TableDescription description = DirectoryMetadata.describe(emptyDirectories, files, directories, omitted::add);
         if (!omitted.isEmpty()) {
             warnings.accept(
                     "Table " + name + " has too many empty directories to record them all. A restore does not create "

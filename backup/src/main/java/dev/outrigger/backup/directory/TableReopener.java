@@ -1,12 +1,12 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.host.TablesLeftClosed;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.concurrent.DaemonThreadPool;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A job {@linkplain #suspend suspends} the attempts for a table before it calls the host for it. The host is never called under the lock of this
  * object. Safe for use by many threads.
  */
-final class TableReopener implements ClosedTables {
+final class TableReopener implements TablesLeftClosed {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -70,13 +70,13 @@ final class TableReopener implements ClosedTables {
         final TableName table;
         final String reason;
         final DirectoryTables.TableAction preparation;
-        final Pauses.Pause untilOpen;
+        final JobPauses.Pause untilOpen;
         long pauseNanos = FIRST_PAUSE.toNanos();
         long dueNanos = System.nanoTime() + pauseNanos;
         boolean hasThread;
         long tries;
 
-        Closed(TableName table, String reason, DirectoryTables.TableAction preparation, Pauses.Pause untilOpen) {
+        Closed(TableName table, String reason, DirectoryTables.TableAction preparation, JobPauses.Pause untilOpen) {
             this.table = table;
             this.reason = reason;
             this.preparation = preparation;
@@ -105,7 +105,7 @@ final class TableReopener implements ClosedTables {
         LOG.error("{}. The node keeps trying.", reason, failure);
         synchronized (this) {
             Closed before = closed.get(table);
-            Pauses.Pause untilOpen =
+            JobPauses.Pause untilOpen =
                     before == null ? HostPauseRecorder.current().begin() : before.untilOpen;
             closed.put(table, new Closed(table, reason, preparation, untilOpen));
             startThreads();

@@ -4,8 +4,8 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
-import dev.outrigger.backup.internal.operation.create.BackupJobState;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -21,7 +21,7 @@ final class BackupJob extends SimulatedJob {
     private boolean cancelsAtCommit;
     private Boot boot;
     private BackupContext process;
-    private BackupJobState snapshots;
+    private CrossAttemptState snapshots;
 
     /** Those of the last attempt. */
     private List<KeyPair> recipients = List.of();
@@ -58,7 +58,7 @@ final class BackupJob extends SimulatedJob {
                     ? node.boot()
                     : node.boot().forWriting(() -> node.stateOf(id) == LockOwnerState.RUNNING);
             process = node.newProcess(boot);
-            snapshots = new BackupJobState();
+            snapshots = new CrossAttemptState();
         }
         BackupAttempt attempt = new BackupAttempt(
                 process,

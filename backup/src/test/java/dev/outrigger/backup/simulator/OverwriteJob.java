@@ -11,8 +11,8 @@ import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
 import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
@@ -128,7 +128,7 @@ final class OverwriteJob extends SimulatedJob {
     }
 
     /** Runs an attempt as the task of a restore does. */
-    private List<RestoredTable> run(SingleNodeRestore job, boolean last) throws IOException {
+    private List<TableRestoreOutcome> run(SingleNodeRestore job, boolean last) throws IOException {
         try {
             control().throwIfStopped();
             return job.run(control());
@@ -140,8 +140,8 @@ final class OverwriteJob extends SimulatedJob {
         }
     }
 
-    private void requireTables(List<RestoredTable> outcome) throws IOException {
-        for (RestoredTable table : outcome) {
+    private void requireTables(List<TableRestoreOutcome> outcome) throws IOException {
+        for (TableRestoreOutcome table : outcome) {
             Optional<String> content = content(table.name());
             boolean isRestored = content.filter(found -> !found.equals(LIVE)).isPresent();
             if (table.isLive() != isRestored) {

@@ -3,7 +3,7 @@ package dev.outrigger.backup.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.repository.ObjectStores;
+import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.file.DirectoryStore;
 import dev.outrigger.backup.store.s3.S3Store;
@@ -22,7 +22,7 @@ class ObjectStoresTest {
     @Test
     void onlyLocationsUnderARootAreOpened() throws IOException {
         FileLocation allowed = (FileLocation) Location.parse(root.toRealPath().toString());
-        try (ObjectStores stores = stores(allowed)) {
+        try (ObjectStoreFactory stores = stores(allowed)) {
             assertThat(stores.open(Location.parse(allowed + "/a"))).isInstanceOf(DirectoryStore.class);
             assertThatThrownBy(() -> stores.open(Location.parse("file:///etc")))
                     .isInstanceOf(LocationNotAllowedException.class);
@@ -34,7 +34,7 @@ class ObjectStoresTest {
     @Test
     void nothingIsOpenedAfterTheClose() {
         S3Location allowed = new S3Location("backups", "a");
-        ObjectStores stores = stores(allowed);
+        ObjectStoreFactory stores = stores(allowed);
         stores.close();
         stores.close();
         assertThatThrownBy(() -> stores.open(allowed))
@@ -44,7 +44,7 @@ class ObjectStoresTest {
     @Test
     void aLocationBelowAFileIsRefused() throws Exception {
         Path file = Files.createFile(root.resolve("file"));
-        try (ObjectStores stores = stores(Location.parse(root.toString()))) {
+        try (ObjectStoreFactory stores = stores(Location.parse(root.toString()))) {
             assertThatThrownBy(() -> stores.open(Location.parse(file + "/below")))
                     .isInstanceOfSatisfying(StoreException.class, e -> {
                         assertThat(e.kind()).isEqualTo(StoreException.Kind.REFUSED);
@@ -57,13 +57,13 @@ class ObjectStoresTest {
     @Test
     void aBucketOpensWithoutARegion() throws Exception {
         S3Location allowed = new S3Location("backups", "a");
-        try (ObjectStores stores = stores(allowed)) {
+        try (ObjectStoreFactory stores = stores(allowed)) {
             assertThat(stores.open(allowed)).isInstanceOf(S3Store.class);
         }
     }
 
-    private ObjectStores stores(Location allowed) {
-        return new ObjectStores(
+    private ObjectStoreFactory stores(Location allowed) {
+        return new ObjectStoreFactory(
                 AllowedLocations.of(List.of(allowed)), S3Settings.builder().build(), root.resolve("parts"));
     }
 }

@@ -25,11 +25,11 @@ final class ClusterAssessment {
 
     private final Map<Integer, String> names = new TreeMap<>();
     private int members;
-    private ShardIds available = ShardIds.NONE;
-    private ShardIds lost = ShardIds.NONE;
+    private ShardIdSet available = ShardIdSet.NONE;
+    private ShardIdSet lost = ShardIdSet.NONE;
 
     /** The shards that members claim to serve although the host reports those members as away. */
-    private ShardIds claimed = ShardIds.NONE;
+    private ShardIdSet claimed = ShardIdSet.NONE;
 
     /** The highest shard total that a member has reported, or -1. If it is 0, shards cannot show how an absent member affects the others. */
     private int totalShards = -1;
@@ -69,7 +69,7 @@ final class ClusterAssessment {
         if (peer.answers()) { // a member that is away may serve clients that can reach it
             Optional<ShardSummary> told = current.flatMap(MemberSummary::shards);
             complete &= told.isPresent();
-            claimed = claimed.plus(told.map(ShardSummary::available).orElse(ShardIds.NONE));
+            claimed = claimed.plus(told.map(ShardSummary::available).orElse(ShardIdSet.NONE));
         }
         Optional<ShardSummary> shards = peer.summary().filter(last -> isAway).flatMap(MemberSummary::shards);
         shards.ifPresent(known -> {
@@ -96,7 +96,7 @@ final class ClusterAssessment {
         Optional<ShardSummary> shards = summary.shards();
         complete &= shards.isPresent();
         totalShards = Math.max(totalShards, shards.map(ShardSummary::total).orElse(-1));
-        available = available.plus(shards.map(ShardSummary::available).orElse(ShardIds.NONE));
+        available = available.plus(shards.map(ShardSummary::available).orElse(ShardIdSet.NONE));
         if (summary.health() == OverallStatus.HEALTHY) {
             return;
         }
@@ -108,13 +108,13 @@ final class ClusterAssessment {
      * Returns the shards that no answering member serves, or none if that cannot be known. Returns none for a single node too: it may use only some
      * of the ids, and it reports unavailable shards itself.
      */
-    ShardIds missing(Optional<Integer> total) {
-        if (members == 1 || !complete || total.isEmpty() || total.get() > ShardIds.MAX_ID) {
-            return ShardIds.NONE;
+    ShardIdSet missing(Optional<Integer> total) {
+        if (members == 1 || !complete || total.isEmpty() || total.get() > ShardIdSet.MAX_ID) {
+            return ShardIdSet.NONE;
         }
-        ShardIds all = ShardIds.below(total.get());
-        ShardIds served = available.plus(claimed);
-        return served.minus(all).isEmpty() ? all.minus(served) : ShardIds.NONE; // The host may use other ids.
+        ShardIdSet all = ShardIdSet.below(total.get());
+        ShardIdSet served = available.plus(claimed);
+        return served.minus(all).isEmpty() ? all.minus(served) : ShardIdSet.NONE; // The host may use other ids.
     }
 
     /** Returns the addresses of the members that are away, without this node. */
@@ -127,10 +127,10 @@ final class ClusterAssessment {
      *
      * @param newlyAway the members that went away so recently that the others may not know yet whether their shards still allow a restart
      */
-    ClusterHealth result(String self, ShardIds missing, Set<String> newlyAway) {
+    ClusterHealth result(String self, ShardIdSet missing, Set<String> newlyAway) {
         impaired.stream()
                 .filter(member ->
-                        !member.shards().orElse(ShardIds.NONE).minus(lost).isEmpty())
+                        !member.shards().orElse(ShardIdSet.NONE).minus(lost).isEmpty())
                 .forEach(problems::add);
         return new ClusterHealth(
                 members, self, problems, missing, lost.and(available), names, restartOneByOne(newlyAway));

@@ -24,8 +24,8 @@ public record ClusterHealth(
         int members,
         String self,
         List<MemberHealth> problems,
-        ShardIds missing,
-        ShardIds reduced,
+        ShardIdSet missing,
+        ShardIdSet reduced,
         Map<Integer, String> names,
         List<MemberRow> rows) {
 
@@ -138,13 +138,13 @@ public record ClusterHealth(
         away.stream().limit(MAX_DESCRIBED).forEach(member -> parts.add(form.apply(member)));
         if (withMissing && !missing.isEmpty()) {
             String verb = missing.count() == 1 ? " is" : " are";
-            parts.add(ShardIds.describeCount(missing.count()) + verb + " available on no member that answers");
+            parts.add(ShardIdSet.describeCount(missing.count()) + verb + " available on no member that answers");
         }
         if (withReduced && !reduced.isEmpty()) {
             // A sidecar that does not answer may be part of a node that serves its shards.
             boolean certain = away.stream().allMatch(member -> MemberHealth.isAway(member.status()));
             String verb = certain ? reduced.count() == 1 ? " has" : " have" : " may have";
-            parts.add(ShardIds.describeCount(reduced.count()) + verb + " lost a replica");
+            parts.add(ShardIdSet.describeCount(reduced.count()) + verb + " lost a replica");
         }
         int described = Math.min(away.size(), MAX_DESCRIBED);
         others.stream()

@@ -36,13 +36,13 @@ public final class ClusterHealthCheck implements HealthCheck {
 
     private final Supplier<Optional<ClusterState>> state;
     private final Supplier<Optional<MemberSummary>> self;
-    private final Connectivity connectivity;
+    private final ConnectivityChecks connectivity;
     private final LongSupplier nanoTime;
 
     private volatile @Nullable ClusterHealth latest;
 
     /** The shards that have been missing since {@link #suspectedSince}. Used by the check's thread only. */
-    private ShardIds suspected = ShardIds.NONE;
+    private ShardIdSet suspected = ShardIdSet.NONE;
 
     /** Used by the check's thread only. */
     private long suspectedSince;
@@ -51,7 +51,7 @@ public final class ClusterHealthCheck implements HealthCheck {
     private final Map<String, Long> awaySince = new HashMap<>();
 
     /** The shards that have been missing for long enough. Used by the check's thread only. */
-    private ShardIds missing = ShardIds.NONE;
+    private ShardIdSet missing = ShardIdSet.NONE;
 
     /**
      * @param state the last known state of the cluster
@@ -61,7 +61,7 @@ public final class ClusterHealthCheck implements HealthCheck {
     public ClusterHealthCheck(
             Supplier<Optional<ClusterState>> state,
             Supplier<Optional<MemberSummary>> self,
-            Connectivity connectivity,
+            ConnectivityChecks connectivity,
             LongSupplier nanoTime) {
         this.state = state;
         this.self = self;
@@ -112,7 +112,7 @@ public final class ClusterHealthCheck implements HealthCheck {
         return newlyAway;
     }
 
-    private void updateMissing(ShardIds now) {
+    private void updateMissing(ShardIdSet now) {
         long time = nanoTime.getAsLong();
         suspected = suspected.and(now);
         missing = missing.and(now);

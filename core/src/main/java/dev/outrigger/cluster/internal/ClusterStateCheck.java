@@ -59,7 +59,7 @@ public final class ClusterStateCheck implements HealthCheck {
     }
 
     /** Registers the connectivity checks to receive each state. Must be called before the monitor is started. */
-    public void setListener(Connectivity connectivity) {
+    public void setListener(ConnectivityChecks connectivity) {
         listener = connectivity::updatePeers;
     }
 

@@ -32,7 +32,7 @@ public record ConnectivityReport(String name, String kind, Optional<String> url,
 
     /** Returns the message of the last call, which is shown to authorised readers only. */
     public Optional<String> message() {
-        if (kind.equals(PEER) && Connectivity.hasTimedOut(check)) {
+        if (kind.equals(PEER) && ConnectivityChecks.hasTimedOut(check)) {
             return Optional.of(PeerFault.TIMEOUT.explainSilence());
         }
         return check.last().flatMap(last -> last.result().message());

@@ -35,7 +35,7 @@ public final class LocalShards implements ShardObserver {
         this.onUpdate = onUpdate;
     }
 
-    private record Polled(Optional<ShardSummary> shards, int leading, ShardIds led, long nanos) {}
+    private record Polled(Optional<ShardSummary> shards, int leading, ShardIdSet led, long nanos) {}
 
     /** Returns the shards that a monitor polls. Each poll leads to a report, with which the summary for other members is renewed. */
     public static LocalShards of(HealthMonitor monitor, LongSupplier nanoTime) {
@@ -69,9 +69,9 @@ public final class LocalShards implements ShardObserver {
     }
 
     /** Returns the shards that this node leads; none if they are not known, or too many to tell. */
-    public ShardIds led() {
+    public ShardIdSet led() {
         Polled visit = latest;
-        return visit == null || latest().isEmpty() ? ShardIds.NONE : visit.led();
+        return visit == null || latest().isEmpty() ? ShardIdSet.NONE : visit.led();
     }
 
     /** Collects the ids of one visit. */
@@ -96,7 +96,7 @@ public final class LocalShards implements ShardObserver {
                 long term,
                 long commitIndex,
                 long lastApplied) {
-            if (id > ShardIds.MAX_ID) {
+            if (id > ShardIdSet.MAX_ID) {
                 tooHigh = true;
                 return false;
             }
@@ -119,18 +119,18 @@ public final class LocalShards implements ShardObserver {
 
         @Override
         public void complete(int totalShards) {
-            ShardIds ids = ShardIds.of(led);
+            ShardIdSet ids = ShardIdSet.of(led);
             latest = new Polled(
                     summary(totalShards),
                     ids.count(),
-                    ids.toString().length() <= MAX_LED_LENGTH ? ids : ShardIds.NONE,
+                    ids.toString().length() <= MAX_LED_LENGTH ? ids : ShardIdSet.NONE,
                     start);
             onUpdate.run();
         }
 
         private Optional<ShardSummary> summary(int total) {
             return Optional.of(new ShardSummary(
-                            total, ShardIds.of(open), ShardIds.of(impaired), ShardIds.of(unavailable), names))
+                            total, ShardIdSet.of(open), ShardIdSet.of(impaired), ShardIdSet.of(unavailable), names))
                     .filter(shards -> !tooHigh && shards.isShort());
         }
     }

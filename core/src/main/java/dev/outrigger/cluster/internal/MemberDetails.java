@@ -22,7 +22,7 @@ public record MemberDetails(
         int leading,
         Optional<Boolean> shardsAllowRestart,
         List<MemberProblem> problems,
-        ShardIds led) {
+        ShardIdSet led) {
 
     static final JsonSchema SCHEMA = JsonSchema.object()
             .field("ready", JsonSchema.bool())
@@ -55,6 +55,6 @@ public record MemberDetails(
                 Math.toIntExact(json.longValue("leading")),
                 json.optionalBoolean("shards_allow_restart"),
                 json.objects("problems").stream().map(MemberProblem::read).toList(),
-                ShardIds.parse(json.optionalString("led").orElse("")));
+                ShardIdSet.parse(json.optionalString("led").orElse("")));
     }
 }

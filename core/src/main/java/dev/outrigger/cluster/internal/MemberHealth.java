@@ -20,12 +20,12 @@ public record MemberHealth(
         boolean answers,
         OverallStatus health,
         String message,
-        Optional<ShardIds> shards,
+        Optional<ShardIdSet> shards,
         Optional<PeerFault> fault) {
 
     /** Returns the health of a member that is not away and has reported its health. */
     static MemberHealth of(String address, MemberStatus status, MemberSummary summary) {
-        Optional<ShardIds> impaired = summary.shards().map(ShardSummary::impaired);
+        Optional<ShardIdSet> impaired = summary.shards().map(ShardSummary::impaired);
         return new MemberHealth(address, status, true, summary.health(), summary.message(), impaired, Optional.empty());
     }
 

@@ -27,7 +27,7 @@ final class PeerCheck implements HealthCheck {
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
     private static final int PINGS_AFTER_REFUSAL = 14;
 
-    private final PeerConnection connection;
+    private final PeerCheckClient connection;
     private final Optional<Supplier<SecretValue>> token;
 
     private volatile PeerHealth latest = new PeerHealth(true, Optional.empty(), Optional.of(PeerFault.NOT_ASKED));
@@ -40,7 +40,7 @@ final class PeerCheck implements HealthCheck {
     /** Used by the check's thread only. */
     private int pings;
 
-    PeerCheck(PeerConnection connection, PeerCredentials credentials) {
+    PeerCheck(PeerCheckClient connection, PeerCredentials credentials) {
         this.connection = connection;
         this.token = credentials.token();
     }
@@ -80,7 +80,7 @@ final class PeerCheck implements HealthCheck {
             refused(PeerFault.NO_TOKEN);
             return ping();
         }
-        PeerConnection.Answer answer = connection.get(MemberSummary.PATH, headers, MemberSummary.MAX_BYTES);
+        PeerCheckClient.Answer answer = connection.get(MemberSummary.PATH, headers, MemberSummary.MAX_BYTES);
         switch (answer.status()) {
             case 200 -> readSummary(answer);
             case 304 -> latest = new PeerHealth(true, latest.summary(), Optional.empty());
@@ -108,7 +108,7 @@ final class PeerCheck implements HealthCheck {
         return false;
     }
 
-    private void readSummary(PeerConnection.Answer answer) {
+    private void readSummary(PeerCheckClient.Answer answer) {
         Optional<MemberSummary> summary = answer.body().flatMap(MemberSummary::ofJson);
         if (summary.isPresent()) {
             etag = answer.etag();

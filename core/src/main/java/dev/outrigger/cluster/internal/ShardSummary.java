@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param names the names of the first open and the first impaired shards, by id, as far as they have names
  */
 public record ShardSummary(
-        int total, ShardIds open, ShardIds impaired, ShardIds unavailable, SortedMap<Integer, String> names) {
+        int total, ShardIdSet open, ShardIdSet impaired, ShardIdSet unavailable, SortedMap<Integer, String> names) {
 
     /** How many ids of a set are shown, and how many have their name in a summary. */
     public static final int SHOWN = 100;
@@ -46,7 +46,7 @@ public record ShardSummary(
     }
 
     /** Returns the shards that serve requests on the member. */
-    ShardIds available() {
+    ShardIdSet available() {
         return open.minus(unavailable);
     }
 
@@ -66,9 +66,9 @@ public record ShardSummary(
     static ShardSummary read(JsonObject json) {
         return new ShardSummary(
                 Math.toIntExact(json.longValue("total")),
-                ShardIds.parse(json.string("open")),
-                ShardIds.parse(json.string("impaired")),
-                ShardIds.parse(json.string("unavailable")),
+                ShardIdSet.parse(json.string("open")),
+                ShardIdSet.parse(json.string("impaired")),
+                ShardIdSet.parse(json.string("unavailable")),
                 readNames(json.object("names")));
     }
 

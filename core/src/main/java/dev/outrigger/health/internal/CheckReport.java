@@ -27,7 +27,7 @@ public record CheckReport(
         Duration age,
         List<String> stack,
         CheckTotals totals,
-        Optional<Pauses.Job> excusedBy) {
+        Optional<JobPauses.Job> excusedBy) {
 
     /** Begins the reason code of each check. */
     public static final String REASON_PREFIX = "check:";

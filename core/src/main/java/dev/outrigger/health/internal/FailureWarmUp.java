@@ -39,8 +39,8 @@ public final class FailureWarmUp {
     /** Initialises the JDK's classes for comparing records and for searching a stream, which a healthy node may not have needed yet. */
     @SuppressWarnings("ReturnValueIgnored")
     public static void compareRecords() {
-        Stream.of(new ShardFault(ShardFault.Kind.HUNG, NAME))
-                .anyMatch(new ShardFault(ShardFault.Kind.FAILED, NAME)::equals);
+        Stream.of(new ShardPollFailure(ShardPollFailure.Kind.HUNG, NAME))
+                .anyMatch(new ShardPollFailure(ShardPollFailure.Kind.FAILED, NAME)::equals);
     }
 
     /** Initialises classes that the event loop needs, with those nested in them. */
@@ -78,7 +78,7 @@ public final class FailureWarmUp {
         checks.add(
                 healthy
                         ? check(options, CheckStatus.HEALTHY, timedOut, Optional.empty())
-                        : check(options, CheckStatus.HUNG, timedOut, Optional.of(new Pauses.Job(NAME, NAME))));
+                        : check(options, CheckStatus.HUNG, timedOut, Optional.of(new JobPauses.Job(NAME, NAME))));
         StartupProgress progress = new StartupProgress(0, OptionalLong.of(1), NAME);
         return new HealthReport(
                 0,
@@ -90,11 +90,11 @@ public final class FailureWarmUp {
                 checks,
                 List.of(new GateReport(NAME, healthy, true, NAME, Optional.of(progress))),
                 healthy ? ShardReport.NO_PROVIDER : failedShards(),
-                new TrafficRule(CheckScope.LOCAL, true));
+                new TrafficConditions(CheckScope.LOCAL, true));
     }
 
     private static CheckReport check(
-            CheckOptions options, CheckStatus status, CheckOutcome last, Optional<Pauses.Job> excusedBy) {
+            CheckOptions options, CheckStatus status, CheckOutcome last, Optional<JobPauses.Job> excusedBy) {
         return new CheckReport(
                 NAME,
                 options,
@@ -124,7 +124,7 @@ public final class FailureWarmUp {
                 new ShardsAtFault(List.of(NAME), NAME),
                 false,
                 false,
-                Optional.of(new ShardFault(ShardFault.Kind.HUNG, NAME)),
+                Optional.of(new ShardPollFailure(ShardPollFailure.Kind.HUNG, NAME)),
                 1,
                 false);
     }

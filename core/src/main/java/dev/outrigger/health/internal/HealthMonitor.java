@@ -55,7 +55,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final MonitoredGates gates;
     private final Optional<ShardProvider> provider;
     private final @Nullable ShardPoller shardPoller;
-    private final Supplier<TrafficRule> trafficRule;
+    private final Supplier<TrafficConditions> trafficRule;
     private final RepeatingThread thread = new RepeatingThread("outrigger-monitor", LOG, RETRY_DELAY, this::tick);
     private final Runnable wake = thread::wake;
     private final TransitionHistory transitions = new TransitionHistory();
@@ -243,7 +243,7 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     /** Lets the pauses of the node's jobs excuse failing liveness checks of the host. Call it before the start. */
-    public void watch(Pauses pauses) {
+    public void watch(JobPauses pauses) {
         pauses.useClock(clock::elapsedNanos);
         synchronized (lock) {
             for (ScheduledCheck check : checks) {
@@ -256,15 +256,15 @@ public final class HealthMonitor implements AutoCloseable {
      * Starts a check that runs in the background like all others, but affects no verdict and is in no report. The first
      * call starts at once, or when the monitor starts.
      *
-     * @param name any text; identifies the check in its {@link BackgroundCheck#report() report}
+     * @param name any text; identifies the check in its {@link InformationalCheck#report() report}
      */
-    public BackgroundCheck startBackgroundCheck(String name, CheckOptions options, HealthCheck check) {
+    public InformationalCheck startBackgroundCheck(String name, CheckOptions options, HealthCheck check) {
         ScheduledCheck scheduled = new ScheduledCheck(name, options, check, clock);
         synchronized (lock) {
             allChecks.add(scheduled);
         }
         thread.wake();
-        return new BackgroundCheck(this, scheduled);
+        return new InformationalCheck(this, scheduled);
     }
 
     /** Returns the report of a background check. */

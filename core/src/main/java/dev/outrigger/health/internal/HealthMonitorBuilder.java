@@ -210,9 +210,9 @@ public final class HealthMonitorBuilder {
         return provider == null ? null : new ShardPoller(provider, quickShard, shardRule, singleNode, clock);
     }
 
-    Supplier<TrafficRule> trafficRule() {
+    Supplier<TrafficConditions> trafficRule() {
         CheckScope scope = quickScope;
         BooleanSupplier up = memberUp;
-        return () -> new TrafficRule(scope, up.getAsBoolean());
+        return () -> new TrafficConditions(scope, up.getAsBoolean());
     }
 }

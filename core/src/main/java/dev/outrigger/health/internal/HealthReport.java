@@ -33,7 +33,7 @@ public record HealthReport(
         List<CheckReport> checks,
         List<GateReport> gates,
         ShardReport shards,
-        TrafficRule trafficRule) {
+        TrafficConditions trafficRule) {
 
     /** Returns the report of a node about which nothing is known but that its monitor is dead. */
     public static HealthReport ofDeadMonitor() {
@@ -47,7 +47,7 @@ public record HealthReport(
                 List.of(),
                 List.of(),
                 ShardReport.NO_PROVIDER,
-                new TrafficRule(CheckScope.LOCAL, true));
+                new TrafficConditions(CheckScope.LOCAL, true));
     }
 
     public Optional<CheckReport> check(String name) {

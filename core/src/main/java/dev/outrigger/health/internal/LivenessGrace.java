@@ -1,13 +1,13 @@
 package dev.outrigger.health.internal;
 
 import dev.outrigger.health.CheckOptions;
-import dev.outrigger.health.internal.Pauses.Pause;
+import dev.outrigger.health.internal.JobPauses.Pause;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a {@linkplain Pauses pause} excuses the failure of one liveness check. A pause covers the check until {@code rise} calls
+ * Decides whether a {@linkplain JobPauses pause} excuses the failure of one liveness check. A pause covers the check until {@code rise} calls
  * that began after the pause have a result, and these calls have decided the status by themselves: the check passes, or the last {@code fall}
  * of them have failed. Otherwise the failures of the pause would kill a node whose own failures the options tolerate.
  *
@@ -26,7 +26,7 @@ final class LivenessGrace {
     /** Nothing tells the monitor that a pause has ended, so it looks this often while a check is excused. */
     private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Pauses pauses;
+    private final JobPauses pauses;
     private final long limitNanos;
     private final CheckOptions options;
 
@@ -44,16 +44,16 @@ final class LivenessGrace {
     /** Elapsed time. */
     private long deadline;
 
-    private Optional<Pauses.Job> excusedBy = Optional.empty();
+    private Optional<JobPauses.Job> excusedBy = Optional.empty();
 
-    LivenessGrace(Pauses pauses, long limitNanos, CheckOptions options) {
+    LivenessGrace(JobPauses pauses, long limitNanos, CheckOptions options) {
         this.pauses = pauses;
         this.limitNanos = limitNanos;
         this.options = options;
     }
 
     /** Returns the job whose pause excuses the failure. */
-    Optional<Pauses.Job> excusedBy() {
+    Optional<JobPauses.Job> excusedBy() {
         return excusedBy;
     }
 
@@ -81,7 +81,7 @@ final class LivenessGrace {
 
     /** Applies the status of the check at an elapsed time. Returns whether {@link #excusedBy} has changed. */
     boolean update(boolean failing, long now) {
-        Optional<Pauses.Job> before = excusedBy;
+        Optional<JobPauses.Job> before = excusedBy;
         boolean dead = wasFailing && before.isEmpty();
         Pause pause = failing && !dead ? coveringPause(now) : null;
         if (pause != null && !wasFailing) {

@@ -64,7 +64,7 @@ final class ShardPoller implements CallSchedule {
     private @Nullable ShardPollResult latest;
     private long latestActiveNanos;
     private boolean expired;
-    private @Nullable ShardFault fault;
+    private @Nullable ShardPollFailure fault;
     private long failures;
 
     ShardPoller(ShardProvider provider, int quickId, ShardRule rule, boolean singleNode, PauseAwareClock clock) {
@@ -162,7 +162,7 @@ final class ShardPoller implements CallSchedule {
     }
 
     ShardReport report() {
-        Optional<ShardFault> currentFault = Optional.ofNullable(fault);
+        Optional<ShardPollFailure> currentFault = Optional.ofNullable(fault);
         if (latest == null) {
             return new ShardReport(
                     Optional.empty(),
@@ -218,7 +218,7 @@ final class ShardPoller implements CallSchedule {
             fault = null;
         } else {
             changed = true;
-            fail(ShardFault.Kind.FAILED, result.failure());
+            fail(ShardPollFailure.Kind.FAILED, result.failure());
         }
         long duration = result.activeNanos() - call.startActiveNanos();
         timeout = duration < TIMEOUT ? TIMEOUT : TIMEOUT_WHEN_SLOW;
@@ -233,12 +233,12 @@ final class ShardPoller implements CallSchedule {
             return false;
         }
         overdue = true;
-        fail(ShardFault.Kind.HUNG, "no answer within " + TimeUnit.NANOSECONDS.toSeconds(timeout) + "s");
+        fail(ShardPollFailure.Kind.HUNG, "no answer within " + TimeUnit.NANOSECONDS.toSeconds(timeout) + "s");
         return true;
     }
 
-    private void fail(ShardFault.Kind kind, String message) {
-        fault = new ShardFault(kind, message);
+    private void fail(ShardPollFailure.Kind kind, String message) {
+        fault = new ShardPollFailure(kind, message);
         failures++;
     }
 

@@ -21,7 +21,7 @@ public record ShardReport(
         ShardsAtFault atFault,
         boolean ruleHolds,
         boolean expired,
-        Optional<ShardFault> fault,
+        Optional<ShardPollFailure> fault,
         long failures,
         boolean singleNode) {
 
@@ -52,6 +52,6 @@ public record ShardReport(
 
     /** Tells whether a call of the provider has timed out and is still running. */
     public boolean isHung() {
-        return fault.map(value -> value.kind() == ShardFault.Kind.HUNG).orElse(false);
+        return fault.map(value -> value.kind() == ShardPollFailure.Kind.HUNG).orElse(false);
     }
 }

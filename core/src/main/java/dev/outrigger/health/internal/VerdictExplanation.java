@@ -33,7 +33,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     /** Explains one of the {@linkplain HealthReport#reasons() reasons} or {@linkplain HealthReport#trafficReasons() traffic reasons} of a report, or {@code monitor_stalled}. */
     public static VerdictExplanation of(HealthReport report, String reason) {
         for (CheckReport check : report.checks()) {
-            Pauses.Job job = check.excusedBy().orElse(null);
+            JobPauses.Job job = check.excusedBy().orElse(null);
             if (job != null && reason.equals(PAUSE + job.id())) {
                 return new VerdictExplanation(job.label() + " has paused the host", BuiltInReason.PAUSE);
             }
@@ -94,7 +94,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     }
 
     /** Says why a failing liveness check does not count. The caller puts the subject before it. */
-    static String excuse(Pauses.Job job) {
+    static String excuse(JobPauses.Job job) {
         return "does not fail liveness for now, since " + job.label() + " has paused the host";
     }
 

@@ -9,12 +9,12 @@ import dev.outrigger.metrics.internal.collect.CollectionRun.Outcome;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.NamedSource;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
-import dev.outrigger.metrics.internal.model.SampleLoss;
+import dev.outrigger.metrics.internal.model.SampleLossException;
 import dev.outrigger.metrics.internal.model.UnservableException;
 import dev.outrigger.metrics.internal.repair.FamilyMerger;
 import java.time.Duration;
@@ -100,7 +100,7 @@ public final class MetricsCollector {
 
         void addAll(String source, Outcome outcome) {
             List<Family> collected = new ArrayList<>(outcome.families().size());
-            for (CollectionResult each : outcome.families()) {
+            for (FamilyResult each : outcome.families()) {
                 if (each instanceof Family family) {
                     collected.add(family);
                 } else {
@@ -135,11 +135,11 @@ public final class MetricsCollector {
                 return new FailedFamily(name, new UnservableException(message));
             }
             String message = "Another source serves the metric " + name + ". Give the rule another name.";
-            return new FailedFamily(origin, new SampleLoss(name, message));
+            return new FailedFamily(origin, new SampleLossException(name, message));
         }
 
         private void lose(String source, FailedFamily failed) {
-            Failure failure = failed.cause() instanceof SampleLoss loss
+            Failure failure = failed.cause() instanceof SampleLossException loss
                     ? new Failure(Stage.SAMPLES, source, failed.name(), loss.kind())
                     : new Failure(failed.name().isEmpty() ? Stage.COLLECT : Stage.FAMILY, source, failed.name());
             lost.add(failure);

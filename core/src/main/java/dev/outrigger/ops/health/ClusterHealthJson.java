@@ -7,7 +7,7 @@ import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
-import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.cluster.internal.ShardSummary;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
@@ -77,7 +77,7 @@ final class ClusterHealthJson {
     }
 
     /** Writes how many shards there are, and the first ids. */
-    private static void write(JsonWriter json, ShardIds shards, Map<Integer, String> names) {
+    private static void write(JsonWriter json, ShardIdSet shards, Map<Integer, String> names) {
         List<Integer> ids = shards.first(ShardSummary.SHOWN);
         json.field("count", shards.count()).numbers("ids", ids);
         Map<Integer, String> shown = new TreeMap<>(names);

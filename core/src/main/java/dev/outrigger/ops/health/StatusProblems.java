@@ -7,7 +7,7 @@ import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.cluster.internal.PeerFault;
-import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthReport;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ final class StatusProblems {
         }
         // While a member is away, missing shards are no problem of their own: they come back with the member.
         if (!cluster.missing().isEmpty() && !isAnyAway(cluster)) {
-            String shards = ShardIds.describeCount(cluster.missing().count());
+            String shards = ShardIdSet.describeCount(cluster.missing().count());
             MemberProblem missing = MemberProblem.of(BuiltInReason.MISSING_SHARDS, "No member serves " + shards);
             entries.add(new Entry(Optional.empty(), missing, Optional.empty()));
         }

@@ -8,7 +8,7 @@ import dev.outrigger.cluster.internal.MemberDetails;
 import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.OverallStatus;
-import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.HealthReport;
@@ -197,7 +197,7 @@ public final class StatusText implements Handler {
 
     private static String describe(MemberDetails details) {
         return " and " + readiness(details.ready(), details.takesTraffic()) + ", leads "
-                + ShardIds.describeCount(details.leading());
+                + ShardIdSet.describeCount(details.leading());
     }
 
     private static List<String> checks(HealthReport report, DetailLevel detailLevel) {

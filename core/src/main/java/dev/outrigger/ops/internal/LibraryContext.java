@@ -1,6 +1,6 @@
 package dev.outrigger.ops.internal;
 
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.SidecarContext;
 
@@ -18,14 +18,14 @@ public interface LibraryContext extends SidecarContext {
     }
 
     /** Lets pauses excuse the liveness checks of a sidecar, before it starts. A transport of the host runs its own checks. */
-    static void watchIn(SidecarContext sidecar, Pauses pauses) {
+    static void watchIn(SidecarContext sidecar, JobPauses pauses) {
         if (sidecar instanceof LibraryContext own) {
             own.watch(pauses);
         }
     }
 
     /** Lets pauses excuse the liveness checks of this sidecar. */
-    void watch(Pauses pauses);
+    void watch(JobPauses pauses);
 
     /** Returns the settings of backups that this sidecar was given. */
     BackupSettings backupSettings();

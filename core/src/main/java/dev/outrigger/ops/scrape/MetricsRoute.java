@@ -17,8 +17,8 @@ import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.MetricsSnapshot;
-import dev.outrigger.metrics.internal.collect.CallNode;
 import dev.outrigger.metrics.internal.collect.CollectionRun;
+import dev.outrigger.metrics.internal.collect.HostCallNode;
 import dev.outrigger.metrics.internal.collect.SourceRun;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.ops.EventLoopScheduler;
@@ -90,7 +90,7 @@ public final class MetricsRoute implements NonBlockingHandler {
                 .describedBy(() -> enabled.contains(MetricsFeature.PROTOBUF) ? operationWithProtobuf() : operation())
                 .handledBy(new LazyHandler(() -> {
                     FailureWarmUp.initialize(List.of(
-                            CallNode.class,
+                            HostCallNode.class,
                             CollectionRun.class,
                             ExpositionFormat.class,
                             MetricsSnapshot.class,

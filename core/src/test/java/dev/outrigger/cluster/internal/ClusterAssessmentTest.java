@@ -26,9 +26,9 @@ class ClusterAssessmentTest {
                 checksPass,
                 Optional.of(new ShardSummary(
                         6,
-                        ShardIds.parse(open),
-                        ShardIds.parse(impaired),
-                        ShardIds.parse(unavailable),
+                        ShardIdSet.parse(open),
+                        ShardIdSet.parse(impaired),
+                        ShardIdSet.parse(unavailable),
                         new TreeMap<>())),
                 Optional.empty());
     }
@@ -128,8 +128,8 @@ class ClusterAssessmentTest {
         assessment.addAnswer("n1", MemberStatus.UP, summary(OverallStatus.HEALTHY, true, "0-3", ""));
         assessment.addPeer("n2", MemberStatus.UP, Optional.empty());
         assertThat(result())
-                .isEqualTo(
-                        new ClusterHealth(2, "n1", List.of(), ShardIds.NONE, ShardIds.NONE, Map.of(), result().rows()));
+                .isEqualTo(new ClusterHealth(
+                        2, "n1", List.of(), ShardIdSet.NONE, ShardIdSet.NONE, Map.of(), result().rows()));
         assessment.addPeer("n3", MemberStatus.UNREACHABLE, Optional.empty());
         assertThat(result().message()).isEqualTo("n3 is unreachable");
     }
@@ -168,7 +168,7 @@ class ClusterAssessmentTest {
                 "All is well",
                 true,
                 Optional.empty(),
-                Optional.of(new MemberDetails(ready, takesTraffic, 2, Optional.of(true), List.of(), ShardIds.NONE)));
+                Optional.of(new MemberDetails(ready, takesTraffic, 2, Optional.of(true), List.of(), ShardIdSet.NONE)));
     }
 
     @Test
@@ -217,8 +217,8 @@ class ClusterAssessmentTest {
                 OverallStatus.HEALTHY,
                 "All is well",
                 true,
-                Optional.of(new ShardSummary(0, ShardIds.NONE, ShardIds.NONE, ShardIds.NONE, new TreeMap<>())),
-                Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIds.NONE)));
+                Optional.of(new ShardSummary(0, ShardIdSet.NONE, ShardIdSet.NONE, ShardIdSet.NONE, new TreeMap<>())),
+                Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE)));
         assessment.addAnswer("n1", MemberStatus.UP, ready);
         assessment.addPeer("n2", MemberStatus.UP, peer(false, ready));
         assessment.addPeer("n3", MemberStatus.UNREACHABLE, Optional.empty());

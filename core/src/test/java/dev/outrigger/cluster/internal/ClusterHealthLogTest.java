@@ -34,7 +34,8 @@ class ClusterHealthLogTest {
                         Optional.empty(),
                         Optional.empty()))
                 .toList();
-        health = Optional.of(new ClusterHealth(3, "n1", problems, ShardIds.NONE, ShardIds.NONE, Map.of(), List.of()));
+        health = Optional.of(
+                new ClusterHealth(3, "n1", problems, ShardIdSet.NONE, ShardIdSet.NONE, Map.of(), List.of()));
         log.check();
     }
 

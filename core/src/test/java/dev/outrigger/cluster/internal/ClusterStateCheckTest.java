@@ -87,7 +87,8 @@ class ClusterStateCheckTest {
     @Test
     void membersWithAnOpsUrlArePeersUntilTheyAreRemoved() throws Exception {
         ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
-        Connectivity connectivity = Connectivity.start(List.of(), PeerCredentials.none(), monitor.healthMonitor);
+        ConnectivityChecks connectivity =
+                ConnectivityChecks.start(List.of(), PeerCredentials.none(), monitor.healthMonitor);
         stateCheck.setListener(connectivity);
         check(
                 SELF.opsUrl("http://127.0.0.1:1"),
@@ -118,7 +119,7 @@ class ClusterStateCheckTest {
 
     @Test
     void theNumberOfPeersIsLimited() throws Exception {
-        Connectivity connectivity = Connectivity.start(
+        ConnectivityChecks connectivity = ConnectivityChecks.start(
                 List.of(), PeerCredentials.none(), new ManualMonitor(HealthMonitor.builder()).healthMonitor);
         stateCheck.setListener(connectivity);
         Member[] members = new Member[1_000];

@@ -24,7 +24,7 @@ class LocalShardsTest {
     void aMemberWithoutAProviderAlwaysHasNoShards() {
         LocalShards none = LocalShards.of(new ManualMonitor(HealthMonitor.builder()).healthMonitor, monitor.clock);
         monitor.clock.advance(Duration.ofHours(1));
-        assertThat(none.latest().orElseThrow().open()).isEqualTo(ShardIds.NONE);
+        assertThat(none.latest().orElseThrow().open()).isEqualTo(ShardIdSet.NONE);
     }
 
     @Test
@@ -36,7 +36,11 @@ class LocalShardsTest {
         monitor.runDueChecks();
         assertThat(shards.latest())
                 .hasValue(new ShardSummary(
-                        1_024, ShardIds.parse("1-3"), ShardIds.parse("2-3"), ShardIds.parse("2"), new TreeMap<>()));
+                        1_024,
+                        ShardIdSet.parse("1-3"),
+                        ShardIdSet.parse("2-3"),
+                        ShardIdSet.parse("2"),
+                        new TreeMap<>()));
     }
 
     @Test

@@ -22,7 +22,7 @@ class NewlyAwayTest {
             "All is well",
             true,
             Optional.empty(),
-            Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIds.NONE)));
+            Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE)));
 
     private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
     private MemberStatus n2 = MemberStatus.UP;
@@ -30,7 +30,7 @@ class NewlyAwayTest {
     private final ClusterHealthCheck check = new ClusterHealthCheck(
             () -> Optional.of(state()),
             () -> Optional.of(SUMMARY),
-            Connectivity.start(List.of(), PeerCredentials.none(), monitor.healthMonitor),
+            ConnectivityChecks.start(List.of(), PeerCredentials.none(), monitor.healthMonitor),
             monitor.clock);
 
     private ClusterState state() {

@@ -27,8 +27,8 @@ class PausedMemberTest {
             new MemberSummary(OverallStatus.HEALTHY, "All is well", true, Optional.empty(), Optional.empty());
 
     private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
-    private final Connectivity connectivity =
-            Connectivity.start(List.of(), PeerCredentials.none(), monitor.healthMonitor);
+    private final ConnectivityChecks connectivity =
+            ConnectivityChecks.start(List.of(), PeerCredentials.none(), monitor.healthMonitor);
     private HttpServer peer;
     private ClusterHealthCheck check;
 

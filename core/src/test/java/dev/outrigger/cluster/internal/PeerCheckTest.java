@@ -36,8 +36,8 @@ class PeerCheckTest {
             OverallStatus.DEGRADED,
             "Not well: disk",
             false,
-            Optional.of(
-                    new ShardSummary(9, ShardIds.parse("0-3,7"), ShardIds.parse("7"), ShardIds.NONE, new TreeMap<>())),
+            Optional.of(new ShardSummary(
+                    9, ShardIdSet.parse("0-3,7"), ShardIdSet.parse("7"), ShardIdSet.NONE, new TreeMap<>())),
             Optional.of(new MemberDetails(
                     false,
                     true,
@@ -51,7 +51,7 @@ class PeerCheckTest {
                                     "",
                                     "",
                                     Optional.of(new MemberProblem.Since(Instant.EPOCH, true)))),
-                    ShardIds.parse("0-1,7"))));
+                    ShardIdSet.parse("0-1,7"))));
 
     private ServerSocket peer;
 
@@ -207,7 +207,7 @@ class PeerCheckTest {
 
     private PeerCheck check(String prefix, PeerCredentials credentials) {
         URI url = URI.create("http://127.0.0.1:" + peer.getLocalPort() + prefix);
-        return new PeerCheck(new PeerConnection(url, credentials.tls()), credentials);
+        return new PeerCheck(new PeerCheckClient(url, credentials.tls()), credentials);
     }
 
     private static String withLength(MemberSummary summary) {

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
-import dev.outrigger.health.internal.Pauses.Job;
-import dev.outrigger.health.internal.Pauses.Pause;
+import dev.outrigger.health.internal.JobPauses.Job;
+import dev.outrigger.health.internal.JobPauses.Pause;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ class LivenessGraceTest {
     private static final Job RESTORE = new Job("restore job", "r1");
 
     private final SwitchableCheck engine = new SwitchableCheck();
-    private final Pauses pauses = new Pauses();
+    private final JobPauses pauses = new JobPauses();
     private final List<HealthReport> published = new ArrayList<>();
     private ManualMonitor monitor;
 

@@ -130,7 +130,8 @@ class ShardPollerTest {
 
         monitor.advanceAndRun(Duration.ofSeconds(15));
         assertThat(monitor.report().shards().counts()).contains(new ShardCounts(1_024, 3, 1, 1, 1, 0));
-        assertThat(monitor.report().shards().fault()).contains(new ShardFault(ShardFault.Kind.FAILED, "no quorum"));
+        assertThat(monitor.report().shards().fault())
+                .contains(new ShardPollFailure(ShardPollFailure.Kind.FAILED, "no quorum"));
         assertThat(monitor.report().shards().failures()).isEqualTo(15);
         assertThat(monitor.report().warnings()).containsExactly("shards: the provider failed");
 
@@ -259,7 +260,7 @@ class ShardPollerTest {
         monitor.runDueChecks();
 
         assertThat(monitor.report().shards().fault())
-                .contains(new ShardFault(ShardFault.Kind.FAILED, "IllegalStateException: rule"));
+                .contains(new ShardPollFailure(ShardPollFailure.Kind.FAILED, "IllegalStateException: rule"));
     }
 
     @Test
@@ -335,7 +336,8 @@ class ShardPollerTest {
     private static void assertDismissed(ManualMonitor monitor, String message) {
         monitor.runDueChecks();
 
-        assertThat(monitor.report().shards().fault()).contains(new ShardFault(ShardFault.Kind.FAILED, message));
+        assertThat(monitor.report().shards().fault())
+                .contains(new ShardPollFailure(ShardPollFailure.Kind.FAILED, message));
         assertThat(monitor.report().shards().counts()).isEmpty();
         assertThat(monitor.report().reasons()).containsExactly("shards");
     }

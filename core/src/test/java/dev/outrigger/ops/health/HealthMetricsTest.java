@@ -13,7 +13,7 @@ import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
 import dev.outrigger.health.internal.ShardReport;
 import dev.outrigger.health.internal.ShardsAtFault;
-import dev.outrigger.health.internal.TrafficRule;
+import dev.outrigger.health.internal.TrafficConditions;
 import dev.outrigger.metrics.internal.Exposition;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
@@ -57,7 +57,7 @@ class HealthMetricsTest {
                     Optional.empty(),
                     3,
                     false),
-            new TrafficRule(CheckScope.LOCAL, true));
+            new TrafficConditions(CheckScope.LOCAL, true));
 
     private final RequestMetrics requests = new RequestMetrics("outrigger", List.of("GET"));
     private final MetricsCollector collector = MetricsCollector.of(

@@ -6,7 +6,7 @@ import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.OverallStatus;
-import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -33,8 +33,8 @@ class NodeStatusTest {
             .check("disk", CheckOptions.readiness(), new LibraryCheck(disk));
     private final List<MemberHealth> notWell = new ArrayList<>();
     private Optional<String> headline = Optional.empty();
-    private ShardIds missing = ShardIds.NONE;
-    private ShardIds reduced = ShardIds.NONE;
+    private ShardIdSet missing = ShardIdSet.NONE;
+    private ShardIdSet reduced = ShardIdSet.NONE;
 
     @Test
     void aHeadlineReplacesAllIsWell() {
@@ -105,8 +105,8 @@ class NodeStatusTest {
         assertThat(status.shortMessage(status.problems())).isEmpty();
     }
 
-    private static ShardIds shard(int id) {
-        return ShardIds.parse(String.valueOf(id));
+    private static ShardIdSet shard(int id) {
+        return ShardIdSet.parse(String.valueOf(id));
     }
 
     private void addMember(String address, MemberStatus status) {

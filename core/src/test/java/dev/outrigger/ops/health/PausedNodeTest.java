@@ -8,7 +8,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.health.internal.SwitchableCheck;
 import dev.outrigger.http.Response;
 import dev.outrigger.ops.FakeRequest;
@@ -24,17 +24,17 @@ class PausedNodeTest {
     private static final String EXCUSE = "it does not fail liveness for now, since backup job b1 has paused the host";
 
     private final SwitchableCheck engine = new SwitchableCheck();
-    private final Pauses pauses = new Pauses();
+    private final JobPauses pauses = new JobPauses();
     private final ProbeClient client = new ProbeClient(HealthMonitor.builder()
             .check("engine", CheckOptions.liveness(), engine)
             .check("cache", CheckOptions.liveness().nonCritical(), engine));
-    private Pauses.Pause pause;
+    private JobPauses.Pause pause;
 
     @BeforeEach
     void failInAPause() {
         client.monitor.healthMonitor.watch(pauses);
         client.monitor.runDueChecks();
-        pause = pauses.begin(new Pauses.Job("backup job", "b1"));
+        pause = pauses.begin(new JobPauses.Job("backup job", "b1"));
         engine.setResult(HealthResult.unhealthy("closed"));
         client.monitor.advanceAndRun(Duration.ofSeconds(5));
     }

@@ -11,7 +11,7 @@ import dev.outrigger.cluster.internal.MemberProblem.Since;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
-import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -87,7 +87,7 @@ class ProblemTimesTest {
     /** Observes a cluster a second later in which n2 tells these problems, and returns that time. */
     private Instant tells(MemberProblem... problems) {
         OverallStatus health = problems.length == 0 ? OverallStatus.HEALTHY : OverallStatus.DEGRADED;
-        MemberDetails details = new MemberDetails(true, true, 0, Optional.empty(), List.of(problems), ShardIds.NONE);
+        MemberDetails details = new MemberDetails(true, true, 0, Optional.empty(), List.of(problems), ShardIdSet.NONE);
         return observe(
                 health, Optional.of(new MemberSummary(health, "", false, Optional.empty(), Optional.of(details))));
     }
@@ -107,7 +107,7 @@ class ProblemTimesTest {
                 ? List.of()
                 : List.of(new MemberHealth("n2", status, answers, health, "", Optional.empty(), Optional.empty()));
         List<MemberRow> rows = List.of(new MemberRow("n2", status, answers, summary));
-        cluster = Optional.of(new ClusterHealth(2, "n1", notWell, ShardIds.NONE, ShardIds.NONE, Map.of(), rows));
+        cluster = Optional.of(new ClusterHealth(2, "n1", notWell, ShardIdSet.NONE, ShardIdSet.NONE, Map.of(), rows));
         times.observe(cluster.get(), false);
         return monitor.clock.instant();
     }

@@ -11,7 +11,7 @@ import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.cluster.internal.PeerFault;
-import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.BuiltInReason;
@@ -43,7 +43,7 @@ class StatusProblemsTest {
                 .check("disk", CheckOptions.readiness(), () -> disk)
                 .shards(ShardProvider.of(1, () -> List.of(new ShardState(0, shard, leadership, 1, 1, 1)))));
         monitor.runDueChecks();
-        ClusterHealth cluster = new ClusterHealth(3, "n1", notWell, ShardIds.NONE, ShardIds.NONE, Map.of(), rows);
+        ClusterHealth cluster = new ClusterHealth(3, "n1", notWell, ShardIdSet.NONE, ShardIdSet.NONE, Map.of(), rows);
         HealthReport report = monitor.healthMonitor.report();
         return StatusProblems.of(MemberProblem.in(report), report, "node-1", Optional.of(cluster), false).stream()
                 .map(entry -> entry.member().orElse("all") + " "
@@ -83,7 +83,8 @@ class StatusProblemsTest {
     }
 
     private void tells(String address, MemberStatus status, MemberProblem... problems) {
-        MemberDetails details = new MemberDetails(false, false, 0, Optional.of(true), List.of(problems), ShardIds.NONE);
+        MemberDetails details =
+                new MemberDetails(false, false, 0, Optional.of(true), List.of(problems), ShardIdSet.NONE);
         rows.add(new MemberRow(
                 address,
                 status,

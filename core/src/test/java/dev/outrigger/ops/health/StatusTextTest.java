@@ -10,7 +10,7 @@ import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.MemberSummary;
 import dev.outrigger.cluster.internal.OverallStatus;
-import dev.outrigger.cluster.internal.ShardIds;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
@@ -74,7 +74,7 @@ class StatusTextTest {
                 "Not every shard is well",
                 true,
                 Optional.empty(),
-                Optional.of(new MemberDetails(true, true, 1, Optional.of(false), List.of(), ShardIds.NONE)));
+                Optional.of(new MemberDetails(true, true, 1, Optional.of(false), List.of(), ShardIdSet.NONE)));
         MemberHealth away = new MemberHealth(
                 "n2",
                 MemberStatus.UNREACHABLE,
@@ -87,8 +87,8 @@ class StatusTextTest {
                 3,
                 "n1",
                 List.of(away),
-                ShardIds.NONE,
-                ShardIds.NONE,
+                ShardIdSet.NONE,
+                ShardIdSet.NONE,
                 Map.of(),
                 List.of(
                         new MemberRow("n1", MemberStatus.UP, true, Optional.of(lacksReplicas)),

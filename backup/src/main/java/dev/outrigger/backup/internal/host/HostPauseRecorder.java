@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.host;
 
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import java.util.concurrent.Callable;
 
 /** Records when one job pauses the host, so that the liveness checks of its node are excused. Safe for use by many threads. */
@@ -9,10 +9,10 @@ public final class HostPauseRecorder {
     /** Thread-local, because a job cannot pass its recorder to tables that the host has wrapped. Set only while a job runs. */
     private static final ThreadLocal<HostPauseRecorder> CURRENT = new ThreadLocal<>();
 
-    private final Pauses pauses;
-    private final Pauses.Job job;
+    private final JobPauses pauses;
+    private final JobPauses.Job job;
 
-    public HostPauseRecorder(Pauses pauses, Pauses.Job job) {
+    public HostPauseRecorder(JobPauses pauses, JobPauses.Job job) {
         this.pauses = pauses;
         this.job = job;
     }
@@ -20,7 +20,7 @@ public final class HostPauseRecorder {
     /** Returns the recorder of this thread's job. Outside a job the host pauses itself, and gets a recorder that no monitor reads. */
     public static HostPauseRecorder current() {
         HostPauseRecorder current = CURRENT.get();
-        return current != null ? current : new HostPauseRecorder(new Pauses(), new Pauses.Job("no job", ""));
+        return current != null ? current : new HostPauseRecorder(new JobPauses(), new JobPauses.Job("no job", ""));
     }
 
     /**
@@ -43,7 +43,7 @@ public final class HostPauseRecorder {
 
     /** Runs an action as a pause. */
     public <T> T during(Callable<T> action) throws Exception {
-        Pauses.Pause pause = begin();
+        JobPauses.Pause pause = begin();
         try {
             return action.call();
         } finally {
@@ -52,7 +52,7 @@ public final class HostPauseRecorder {
     }
 
     /** Begins a pause, which the caller ends. It may outlast the job. */
-    public Pauses.Pause begin() {
+    public JobPauses.Pause begin() {
         return pauses.begin(job);
     }
 }

@@ -6,7 +6,7 @@ import static dev.outrigger.backup.internal.host.UnixFileAttributes.OWNER;
 import static dev.outrigger.backup.internal.host.UnixFileAttributes.SETGID;
 import static dev.outrigger.backup.internal.host.UnixFileAttributes.STICKY;
 
-import dev.outrigger.backup.internal.base.disk.DiskSync;
+import dev.outrigger.backup.internal.base.disk.ParallelFileSync;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.file.internal.DurableFile;
@@ -40,13 +40,14 @@ public final class StagedTableFinisher extends SimpleFileVisitor<Path> {
     private static final int GROUP_READ = 0040;
     private static final int GROUP_EXECUTE = 0010;
 
-    private final DirectorySchema schema;
+    private final DirectoryMetadata schema;
     private final Path root;
     private final Optional<Path> replaced;
-    private final DiskSync diskSync;
+    private final ParallelFileSync diskSync;
     private long refused;
 
-    private StagedTableFinisher(DirectorySchema schema, Path root, Optional<Path> replaced, DiskSync diskSync) {
+    private StagedTableFinisher(
+            DirectoryMetadata schema, Path root, Optional<Path> replaced, ParallelFileSync diskSync) {
         this.schema = schema;
         this.root = root;
         this.replaced = replaced;
@@ -81,7 +82,7 @@ public final class StagedTableFinisher extends SimpleFileVisitor<Path> {
      * @return how many modes the file system has refused
      */
     public static long complete(TableDescription description, Path shard, Optional<Path> replaced) throws IOException {
-        DirectorySchema schema = DirectorySchema.of(description);
+        DirectoryMetadata schema = DirectoryMetadata.of(description);
         Path root = shard.normalize();
         FileModes modes = FileModes.inStaged(root);
         for (String name : schema.emptyDirectories()) {
@@ -94,7 +95,7 @@ public final class StagedTableFinisher extends SimpleFileVisitor<Path> {
                 || UnixFileAttributes.read(root).isEmpty()) {
             return 0;
         }
-        try (DiskSync diskSync = new DiskSync(root)) {
+        try (ParallelFileSync diskSync = new ParallelFileSync(root)) {
             StagedTableFinisher tree = new StagedTableFinisher(schema, root, existing, diskSync);
             Files.walkFileTree(root, tree);
             diskSync.await();

@@ -15,7 +15,7 @@ public interface TableLayout {
 
     /** Returns the layout of a source or a target. */
     static TableLayout of(Object host) {
-        return host instanceof TableLayoutOwner owner ? owner.layout : OpenLayouts.OF_PROCESS;
+        return host instanceof TableLayoutOwner owner ? owner.layout : CompositeTableLayout.OF_PROCESS;
     }
 
     /**
@@ -90,7 +90,7 @@ public interface TableLayout {
     }
 
     /** Returns the closed tables of each data directory, for the node to watch. */
-    default List<ClosedTables> closedTables() {
+    default List<TablesLeftClosed> closedTables() {
         return List.of();
     }
 }

@@ -12,7 +12,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelResult;
+import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -157,10 +157,10 @@ public final class BackupService {
             throws IOException, RejectedRequestException {
         StoredManifests manifests = repository.manifests();
         // One round of requests shows that an id is new, as most are. Only the job's lock reserves the id.
-        ParallelResult<BackupId> latest = new ParallelResult<>(() -> manifests.latest(clientId));
-        ParallelResult<Boolean> isLocked =
-                new ParallelResult<>(() -> repository.locks().isLocked(clientId));
-        ParallelResult<Boolean> isDecided = new ParallelResult<>(
+        ParallelStep<BackupId> latest = new ParallelStep<>(() -> manifests.latest(clientId));
+        ParallelStep<Boolean> isLocked =
+                new ParallelStep<>(() -> repository.locks().isLocked(clientId));
+        ParallelStep<Boolean> isDecided = new ParallelStep<>(
                 () -> repository.stat(new BackupNames(clientId).manifest()).isPresent());
         repository.requests().all(latest, isLocked, isDecided);
         BackupId last = latest.get();

@@ -6,10 +6,10 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
-import dev.outrigger.backup.internal.operation.create.BackupJobState;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
+import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -80,8 +80,9 @@ public final class BackupTask extends JobAttempt {
             cleanUp(late);
             throw late;
         }
-        BackupJobState snapshots = waiting.resume(control.task().id());
-        BackupOutcome outcome = new RestoreSpaceCheck(services, control.task().id()).addWarning(write(snapshots));
+        CrossAttemptState snapshots = waiting.resume(control.task().id());
+        BackupOutcome outcome =
+                new RestoreSpaceForecast(services, control.task().id()).addWarning(write(snapshots));
         BackupResult result = BackupResult.of(outcome, control.task().id(), snapshots.statistics());
         if (outcome.outcome() == JobOutcome.FAILED) {
             throw failed(SavedOutcome.ended(result.encode()), describeFailure(outcome));
@@ -109,7 +110,7 @@ public final class BackupTask extends JobAttempt {
         return new TaskResult(Optional.of(new String(result.encode(), UTF_8)));
     }
 
-    private BackupOutcome write(BackupJobState snapshots) throws IOException, RejectedRequestException, TaskFailure {
+    private BackupOutcome write(CrossAttemptState snapshots) throws IOException, RejectedRequestException, TaskFailure {
         boolean waits = false;
         Retries.Condition limit = snapshots.space().begin(control.task().id(), control);
         try (limit;
@@ -140,7 +141,7 @@ public final class BackupTask extends JobAttempt {
         }
     }
 
-    private BackupOutcome runInTurn(BackupAttempt attempt, BackupJobState snapshots)
+    private BackupOutcome runInTurn(BackupAttempt attempt, CrossAttemptState snapshots)
             throws IOException, BackupConflictException, TaskFailure {
         attempt.fenceBy(turn);
         try {

@@ -47,7 +47,7 @@ public final class CleanupTask extends StoredBackupTask {
     @Override
     TaskResult attempt(BackupRepository stored) throws IOException, RejectedRequestException {
         BackupRepository repository = request.dryRun() ? stored.dryRun() : stored;
-        if (request instanceof StoredBackupRequest.One one) {
+        if (request instanceof StoredBackupTaskPayload.One one) {
             return removeFiles(one.id(), repository);
         }
         Optional<BackupSelection> selection = request.selection();
@@ -65,7 +65,7 @@ public final class CleanupTask extends StoredBackupTask {
             lastCleanup = storedBackups.lastCleanups.remove(request.location());
         }
         Optional<Long> recent = Optional.ofNullable(lastCleanup)
-                .filter(last -> request instanceof StoredBackupRequest.AfterBackup
+                .filter(last -> request instanceof StoredBackupTaskPayload.AfterBackup
                         && services.nanoTime().getAsLong() - last < INTERVAL.toNanos());
         if (recent.isEmpty()) {
             summary.ownBackups().forget();
@@ -134,7 +134,8 @@ public final class CleanupTask extends StoredBackupTask {
     }
 
     private SweepReadPolicy listReading() {
-        return request instanceof StoredBackupRequest.AfterBackup || request instanceof StoredBackupRequest.Routine
+        return request instanceof StoredBackupTaskPayload.AfterBackup
+                        || request instanceof StoredBackupTaskPayload.Routine
                 ? storedBackups.sweeps.routine(request.location(), context.writer())
                 : storedBackups.sweeps.onRequest(request.location());
     }

@@ -57,7 +57,7 @@ public final class DamageRecordMigration {
     }
 
     private void add(Task job, List<VerificationResult> results) {
-        Location location = StoredBackupRequest.decode(job.payload()).location();
+        Location location = StoredBackupTaskPayload.decode(job.payload()).location();
         if (job.type().equals(VerifyTask.TYPE_OF_ALL)) {
             findings.keySet().removeIf(backup -> backup.location().equals(location));
         }

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.operation.restore.UnknownTableStateException;
+import dev.outrigger.backup.internal.operation.restore.TableExistenceUnknownException;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.JobStoppedException;
@@ -169,7 +169,7 @@ public abstract class JobAttempt {
 
     private static boolean hasMessageForClients(IOException failure) {
         return failure instanceof TableException
-                || failure instanceof UnknownTableStateException
+                || failure instanceof TableExistenceUnknownException
                 || failure instanceof MissingKeyException;
     }
 }

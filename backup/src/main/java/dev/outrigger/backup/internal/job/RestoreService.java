@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePreview;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -62,7 +62,7 @@ public final class RestoreService {
     public record CheckedRestore(RestorePreview preview, Optional<Duration> estimate, List<String> warnings) {}
 
     /** A submitted restore, with what it will do with each table. */
-    public record SubmittedRestore(Task job, List<RestoredTable> tables, List<String> warnings) {}
+    public record SubmittedRestore(Task job, List<TableRestoreOutcome> tables, List<String> warnings) {}
 
     private record Planned(RestorePlanner planner, RestorePlan plan, List<String> warnings) {}
 

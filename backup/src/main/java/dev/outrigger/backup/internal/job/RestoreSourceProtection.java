@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
@@ -102,10 +102,10 @@ public final class RestoreSourceProtection {
      *
      * @param tables the outcome of the restore
      */
-    public void end(String location, BackupId backup, RestoreId restore, List<RestoredTable> tables) {
+    public void end(String location, BackupId backup, RestoreId restore, List<TableRestoreOutcome> tables) {
         List<TableName> restored = tables.stream()
-                .filter(RestoredTable::isLive)
-                .map(RestoredTable::name)
+                .filter(TableRestoreOutcome::isLive)
+                .map(TableRestoreOutcome::name)
                 .toList();
         try (BackupRepository repository = repositories.open(location)) {
             MarkerName name = name(backup, restore);

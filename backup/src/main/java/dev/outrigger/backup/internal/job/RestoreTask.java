@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
@@ -116,7 +116,7 @@ public abstract class RestoreTask extends JobAttempt {
     }
 
     /** Records the outcome, and returns it. */
-    protected final TaskResult end(RestorePlan plan, List<RestoredTable> tables) throws IOException, TaskFailure {
+    protected final TaskResult end(RestorePlan plan, List<TableRestoreOutcome> tables) throws IOException, TaskFailure {
         RestoreResult result = new RestoreResult(
                 control.task().id(),
                 TableResults.ofRestore(tables, outcome(tables).label()),
@@ -135,18 +135,18 @@ public abstract class RestoreTask extends JobAttempt {
         return completeOrFail(result);
     }
 
-    protected static JobOutcome outcome(List<RestoredTable> tables) {
+    protected static JobOutcome outcome(List<TableRestoreOutcome> tables) {
         return tables.isEmpty()
                 ? JobOutcome.COMPLETED
                 : JobOutcome.of(tables, table -> table.state() == TableState.FAILED);
     }
 
     /** Ends the protection of the backup. Removes the plan last: if the process ends before, the next attempt repeats the rest. */
-    protected void release(RestorePlan plan, List<RestoredTable> tables) throws IOException {
+    protected void release(RestorePlan plan, List<TableRestoreOutcome> tables) throws IOException {
         services.filledTables()
                 .look(tables.stream()
-                        .filter(RestoredTable::isLive)
-                        .map(RestoredTable::name)
+                        .filter(TableRestoreOutcome::isLive)
+                        .map(TableRestoreOutcome::name)
                         .toList());
         services.protection().end(plan.location(), plan.backup(), restore, tables);
         plans.remove(restore);
@@ -179,12 +179,12 @@ public abstract class RestoreTask extends JobAttempt {
     private Optional<TaskResult> settle(Throwable failure) throws IOException, TaskFailure {
         boolean canceled = control.isCanceled();
         try {
-            Optional<RestorePlan> plan = abort(canceled ? RestoredTable.CANCELED : reason(failure));
+            Optional<RestorePlan> plan = abort(canceled ? TableRestoreOutcome.CANCELED : reason(failure));
             if (plan.isEmpty()) {
                 return Optional.of(savedResult());
             }
-            List<RestoredTable> tables = plan.get().outcome();
-            if (canceled && tables.stream().noneMatch(RestoredTable::isLive)) {
+            List<TableRestoreOutcome> tables = plan.get().outcome();
+            if (canceled && tables.stream().noneMatch(TableRestoreOutcome::isLive)) {
                 release(plan.get(), tables);
                 throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
             }

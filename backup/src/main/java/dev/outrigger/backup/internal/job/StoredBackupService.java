@@ -3,11 +3,11 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.job.StoredBackupRequest.AfterBackup;
-import dev.outrigger.backup.internal.job.StoredBackupRequest.All;
-import dev.outrigger.backup.internal.job.StoredBackupRequest.One;
-import dev.outrigger.backup.internal.job.StoredBackupRequest.Selected;
-import dev.outrigger.backup.internal.job.StoredBackupRequest.Unfinished;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.AfterBackup;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.All;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.One;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.Selected;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.Unfinished;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
@@ -182,7 +182,7 @@ public final class StoredBackupService {
         }
     }
 
-    private Task submit(String type, StoredBackupRequest request) {
+    private Task submit(String type, StoredBackupTaskPayload request) {
         return services.queue().enqueue(TaskRequest.of(type, request.encode()));
     }
 
@@ -250,7 +250,7 @@ public final class StoredBackupService {
 
     /** Submits a cleanup of a location, unless one is pending. */
     public void submitCleanupOnce(Location location) {
-        submitOnce(new StoredBackupRequest.Routine(location).encode());
+        submitOnce(new StoredBackupTaskPayload.Routine(location).encode());
     }
 
     /** Submits the cleanup that follows a backup, if the backup is incremental or the location has a retention rule, unless one is pending. */
@@ -273,7 +273,7 @@ public final class StoredBackupService {
     /** Submits a cleanup that starts after a delay, when the job that requests it has ended. */
     void submitCleanupLater(Location location) {
         services.queue()
-                .enqueue(TaskRequest.of(CleanupTask.TYPE, new StoredBackupRequest.Routine(location).encode())
+                .enqueue(TaskRequest.of(CleanupTask.TYPE, new StoredBackupTaskPayload.Routine(location).encode())
                         .due(services.backup().clock().instant().plus(CLEANUP_DELAY)));
     }
 

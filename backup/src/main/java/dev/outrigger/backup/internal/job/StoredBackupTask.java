@@ -11,13 +11,13 @@ import java.io.IOException;
 /** An attempt at a job that verifies, tests or removes backups at one location. */
 abstract class StoredBackupTask extends JobAttempt {
 
-    final StoredBackupRequest request;
+    final StoredBackupTaskPayload request;
     final BackupContext context;
     final LocationSummary summary;
 
     StoredBackupTask(JobServices services, TaskContext task) {
         super(services, new TaskControl(task, TaskControl.Listener.NONE));
-        this.request = StoredBackupRequest.decode(task.task().payload());
+        this.request = StoredBackupTaskPayload.decode(task.task().payload());
         this.context = services.backup();
         this.summary = services.metrics().at(request.location());
         // A cleanup does not retry requests during an outage, because it loses no work by starting a new attempt.

@@ -56,7 +56,9 @@ public final class VerifyTask extends StoredBackupTask {
 
     @Override
     TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
-        return request instanceof StoredBackupRequest.One one ? verify(one.id(), repository) : verifyAll(repository);
+        return request instanceof StoredBackupTaskPayload.One one
+                ? verify(one.id(), repository)
+                : verifyAll(repository);
     }
 
     private TaskResult verify(BackupId backup, BackupRepository repository)

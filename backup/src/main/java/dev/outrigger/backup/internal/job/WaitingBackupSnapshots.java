@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
-import dev.outrigger.backup.internal.operation.create.BackupJobState;
+import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.repository.context.Ticker;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -12,7 +12,7 @@ import java.util.Map;
 public final class WaitingBackupSnapshots implements AutoCloseable {
 
     private final SnapshotSpaceLimit space;
-    private final Map<TaskId, BackupJobState> snapshots = new HashMap<>(); // guarded by this
+    private final Map<TaskId, CrossAttemptState> snapshots = new HashMap<>(); // guarded by this
     private boolean closed; // guarded by this
 
     /** @param target knows the free space */
@@ -21,20 +21,20 @@ public final class WaitingBackupSnapshots implements AutoCloseable {
     }
 
     /** Returns the snapshots of a job for its next attempt, which keeps or closes them. */
-    synchronized BackupJobState resume(TaskId job) {
-        BackupJobState kept = snapshots.remove(job);
-        return kept == null ? new BackupJobState(space.newShare(this::release)) : kept;
+    synchronized CrossAttemptState resume(TaskId job) {
+        CrossAttemptState kept = snapshots.remove(job);
+        return kept == null ? new CrossAttemptState(space.newShare(this::release)) : kept;
     }
 
     /** Keeps the snapshots for the next attempt. Closes them if they hold too much disk space; that is checked after each attempt. */
-    void keep(TaskId job, BackupJobState taken) {
+    void keep(TaskId job, CrossAttemptState taken) {
         if (taken.space().mayKeep(job) && add(job, taken)) {
             return;
         }
         taken.close();
     }
 
-    private synchronized boolean add(TaskId job, BackupJobState taken) {
+    private synchronized boolean add(TaskId job, CrossAttemptState taken) {
         if (!closed) {
             snapshots.put(job, taken);
         }
@@ -49,7 +49,7 @@ public final class WaitingBackupSnapshots implements AutoCloseable {
     }
 
     private synchronized void release() {
-        snapshots.values().forEach(BackupJobState::close);
+        snapshots.values().forEach(CrossAttemptState::close);
         snapshots.clear();
     }
 }

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.base.encryption.HostIdentities;
 import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
@@ -30,17 +30,17 @@ public final class KeysCheck implements HealthCheck {
             + " recipient, or remove all private keys from the node; that needs no restart.";
 
     private final ParsedRecipients recipients;
-    private final Optional<HostIdentities> identities;
+    private final Optional<ReloadingIdentities> identities;
 
-    public KeysCheck(ParsedRecipients recipients, Optional<HostIdentities> identities) {
+    public KeysCheck(ParsedRecipients recipients, Optional<ReloadingIdentities> identities) {
         this.recipients = recipients;
         this.identities = identities;
     }
 
     @Override
     public HealthResult check() {
-        HostIdentities.Status status =
-                identities.map(keys -> keys.status(recipients.usable())).orElse(HostIdentities.Status.FINE);
+        ReloadingIdentities.Status status =
+                identities.map(keys -> keys.status(recipients.usable())).orElse(ReloadingIdentities.Status.FINE);
         HealthResult result = status.fault()
                 .map(fault -> HealthResult.unhealthy(fault).withAction(ACTION))
                 .orElseGet(() -> fit(status));
@@ -50,7 +50,7 @@ public final class KeysCheck implements HealthCheck {
     }
 
     /** The public keys are details, since 16 of them are too long for a message. */
-    private HealthResult fit(HostIdentities.Status status) {
+    private HealthResult fit(ReloadingIdentities.Status status) {
         if (!status.fitsNoneOf(recipients.usable())) {
             return HealthResult.healthy();
         }

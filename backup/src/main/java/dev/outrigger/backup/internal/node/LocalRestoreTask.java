@@ -5,8 +5,8 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
 import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
@@ -49,7 +49,7 @@ final class LocalRestoreTask extends RestoreTask {
         services.restoreGate().track(restore, job.missingTables());
         protect(plan.get());
         waitFor(admit(plan.get()));
-        List<RestoredTable> tables = job.run(control);
+        List<TableRestoreOutcome> tables = job.run(control);
         if (outcome(tables) == JobOutcome.COMPLETED) {
             control.recordRate(services.metrics().at(Location.parse(plan.get().location())), true);
         }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 
 /**
  * The check {@code backup-locations}: tells whether a backup could be written now, before the first one needs it. Not critical, since the node serves
- * its data all the same. Each call starts the {@linkplain LocationAccessCheck tests} that are due. Safe for use by many threads.
+ * its data all the same. Each call starts the {@linkplain LocationAccessMonitor tests} that are due. Safe for use by many threads.
  */
 public final class LocationCheck implements HealthCheck {
 
@@ -30,7 +30,7 @@ public final class LocationCheck implements HealthCheck {
     /** How long a call waits for the tests: enough for a directory, and well below the check's timeout. The next call reports slower tests. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    private final List<LocationAccessCheck> accessChecks;
+    private final List<LocationAccessMonitor> accessChecks;
     private final BooleanSupplier started;
 
     /**
@@ -47,7 +47,7 @@ public final class LocationCheck implements HealthCheck {
             BooleanSupplier started) {
         this.accessChecks = locations.stream()
                 .distinct()
-                .map(location -> new LocationAccessCheck(
+                .map(location -> new LocationAccessMonitor(
                         location, onlyRead.test(location), services.repositories(), history, services.nanoTime()))
                 .toList();
         this.started = started;
@@ -56,14 +56,14 @@ public final class LocationCheck implements HealthCheck {
     @Override
     public HealthResult check() {
         if (started.getAsBoolean()) {
-            accessChecks.forEach(LocationAccessCheck::startIfDue);
+            accessChecks.forEach(LocationAccessMonitor::startIfDue);
         }
         BackgroundCall.join(calls(), PATIENCE);
         List<String> failures = new ArrayList<>();
         Set<String> actions = new LinkedHashSet<>();
         List<String> notes = new ArrayList<>();
-        for (LocationAccessCheck access : accessChecks) {
-            Optional<LocationAccessCheck.Finding> finding = access.finding();
+        for (LocationAccessMonitor access : accessChecks) {
+            Optional<LocationAccessMonitor.Finding> finding = access.finding();
             if (finding.isEmpty()) {
                 notes.add(access.location() + " is not tried yet.");
                 continue;
@@ -84,7 +84,7 @@ public final class LocationCheck implements HealthCheck {
 
     /** Called when a request has failed because of a location. The next call of the check tries them again. Does not block. */
     public void requestFailed() {
-        accessChecks.forEach(LocationAccessCheck::requestFailed);
+        accessChecks.forEach(LocationAccessMonitor::requestFailed);
     }
 
     /**
@@ -100,6 +100,6 @@ public final class LocationCheck implements HealthCheck {
     }
 
     private List<? extends BackgroundCall<?>> calls() {
-        return accessChecks.stream().map(LocationAccessCheck::call).toList();
+        return accessChecks.stream().map(LocationAccessMonitor::call).toList();
     }
 }

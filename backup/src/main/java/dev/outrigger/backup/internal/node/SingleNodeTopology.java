@@ -21,8 +21,8 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
+import dev.outrigger.backup.internal.operation.restore.TableExistenceUnknownException;
 import dev.outrigger.backup.internal.operation.restore.TableTestRestore;
-import dev.outrigger.backup.internal.operation.restore.UnknownTableStateException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -205,7 +205,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
                 job.abort(
                         "The job of the restore has ended before this table was in place. Request the restore again.");
                 plans.remove(restore);
-            } catch (UnknownTableStateException e) {
+            } catch (TableExistenceUnknownException e) {
                 LOG.warn("Restore {} cannot be aborted now; the next start tries again", restore, e);
             }
             restoreGate.release(restore);

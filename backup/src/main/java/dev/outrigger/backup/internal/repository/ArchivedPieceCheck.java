@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
@@ -79,7 +79,7 @@ public final class ArchivedPieceCheck {
             return Optional.empty();
         };
         ParallelRequests.of(store)
-                .atMost(PieceList.MAX_OPEN)
+                .atMost(PieceListReader.MAX_OPEN)
                 .forEach(shards, (ManifestShard shard) -> pieces.findDamage(shard, collector));
     }
 

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.repository.Prefetch.Item;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.log.Log;
@@ -78,7 +78,7 @@ final class PrefetchBatch {
             data.put(file.name(), content);
         } else if (file.matches(content.length, Sha256.of(content))) {
             documents.put(file.name(), content);
-            return item.hasPieces() ? PieceList.piecesOf(item.shard().orElseThrow(), content) : List.of();
+            return item.hasPieces() ? PieceListReader.piecesOf(item.shard().orElseThrow(), content) : List.of();
         }
         return List.of();
     }

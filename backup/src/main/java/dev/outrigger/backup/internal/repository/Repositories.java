@@ -125,7 +125,7 @@ public final class Repositories implements BackupRepository.Opener {
         try {
             BackupRepository repository = new BackupRepository(
                     location,
-                    WatchedStore.open(opener, location, maxParallelRequests, name -> countWrite(location, name)),
+                    WaitTrackingStore.open(opener, location, maxParallelRequests, name -> countWrite(location, name)),
                     signer,
                     encryption,
                     unwrittenMarks,

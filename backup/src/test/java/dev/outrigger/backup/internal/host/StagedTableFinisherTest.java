@@ -96,7 +96,7 @@ class StagedTableFinisherTest {
         TableFileModes.Recorder directories = new TableFileModes.Recorder();
         directories.add("", TABLE, TABLE);
 
-        assertThat(DirectorySchema.describe(List.of(), files, directories, name -> {})
+        assertThat(DirectoryMetadata.describe(List.of(), files, directories, name -> {})
                         .schema())
                 .isEqualTo("{\"empty_directories\":[],\"file_modes\":{\"default\":\"0640\",\"0600\":[\"theirs\"]},"
                         + "\"directory_modes\":{\"default\":\"0750\"}}");
@@ -130,7 +130,7 @@ class StagedTableFinisherTest {
         files.add("rare", file(0440, 100), TABLE);
 
         TableDescription description =
-                DirectorySchema.describe(List.of(), files, new TableFileModes.Recorder(), name -> {});
+                DirectoryMetadata.describe(List.of(), files, new TableFileModes.Recorder(), name -> {});
 
         assertThat(files.isExact()).isFalse();
         assertThat(description.schema())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.internal.repository.ObjectStores;
+import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.spi.S3Credentials;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.AllowedLocations;
@@ -213,7 +213,7 @@ class S3StoreTest extends ObjectStoreContract {
     @Test
     void storesShareAClientWithOneThreadThatEndsWithTheClient() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        try (ObjectStores stores = new ObjectStores(
+        try (ObjectStoreFactory stores = new ObjectStoreFactory(
                 AllowedLocations.of(List.of(new S3Location(S3Proxy.BUCKET, ""))),
                 S3ProxyClients.settings(SERVER.get().endpoint()).build(),
                 Path.of("parts"))) {

@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
-import dev.outrigger.backup.internal.host.DirectorySchema;
+import dev.outrigger.backup.internal.host.DirectoryMetadata;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.internal.operation.verify.PartReceiver;
@@ -57,11 +57,11 @@ final class DirectoryBackupCheck {
     }
 
     private static void requireDirectory(Manifest backup, TableName table, TableDescription description) {
-        if (!DirectorySchema.isOfDirectory(description)) {
+        if (!DirectoryMetadata.isOfDirectory(description)) {
             throw refusal(backup, table, "has the schema of another source");
         }
         try {
-            DirectorySchema.of(description);
+            DirectoryMetadata.of(description);
         } catch (TableException e) {
             throw new ToolException(
                     ExitCode.DAMAGED,

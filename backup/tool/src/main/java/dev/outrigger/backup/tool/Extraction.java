@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
-import dev.outrigger.backup.internal.host.DirectorySchema;
+import dev.outrigger.backup.internal.host.DirectoryMetadata;
 import dev.outrigger.backup.internal.host.StagedTableFinisher;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.internal.operation.verify.PartReceiver;
@@ -141,7 +141,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
     public void metadata(TableMetadata metadata) throws IOException {
         // Metadata with file modes is kept private, because it can name the files of a private directory.
         boolean hasModes =
-                DirectorySchema.of(metadata.description()).directoryModes().isPresent();
+                DirectoryMetadata.of(metadata.description()).directoryModes().isPresent();
         DurableFile.write(
                 beginTable(metadata.name()).resolve(METADATA), metadata.encode(), hasModes ? FileModes.PRIVATE : modes);
         describe(metadata);

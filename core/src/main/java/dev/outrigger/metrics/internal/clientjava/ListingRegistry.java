@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.clientjava;
 
 import dev.outrigger.metrics.internal.collect.HostCall;
-import dev.outrigger.metrics.internal.model.CollectionResult;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -59,7 +59,7 @@ public final class ListingRegistry extends PrometheusRegistry {
     }
 
     /** Returns a call for each collector, in the order of registration. */
-    List<HostCall<CollectionResult>> calls(Function<MetricSnapshots, List<CollectionResult>> families) {
+    List<HostCall<FamilyResult>> calls(Function<MetricSnapshots, List<FamilyResult>> families) {
         return entries.values().stream()
                 .sorted(Comparator.comparingLong(entry -> entry.number))
                 .map(entry -> HostCall.of(entry.name, entry, () -> HostCall.Result.of(families.apply(entry.collect()))))

@@ -3,9 +3,9 @@ package dev.outrigger.metrics.internal.clientjava;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.RegistryCalls;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.Metadata;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -43,36 +43,36 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
     }
 
     @Override
-    public List<CollectionResult> collect() {
+    public List<FamilyResult> collect() {
         return families(registry.scrape());
     }
 
     @Override
-    public List<CollectionResult> collect(Predicate<String> names) {
+    public List<FamilyResult> collect(Predicate<String> names) {
         return families(registry.scrape(names));
     }
 
     @Override
-    public Optional<HostCall<CollectionResult>> collectors() {
+    public Optional<HostCall<FamilyResult>> collectors() {
         return registry instanceof ListingRegistry listing
                 ? Optional.of(HostCall.of("", "", () -> HostCall.Result.continuedBy(listing.calls(this::families))))
                 : Optional.empty();
     }
 
     @Override
-    public void collected(List<CollectionResult> families) {
+    public void collected(List<FamilyResult> families) {
         Set<String> names = new HashSet<>();
         families.forEach(family -> names.add(family.name()));
         encodedLabels.keySet().retainAll(names);
     }
 
-    private List<CollectionResult> families(MetricSnapshots snapshots) {
-        List<CollectionResult> families = new ArrayList<>(snapshots.size());
+    private List<FamilyResult> families(MetricSnapshots snapshots) {
+        List<FamilyResult> families = new ArrayList<>(snapshots.size());
         snapshots.forEach(snapshot -> families.add(family(snapshot)));
         return families;
     }
 
-    private CollectionResult family(MetricSnapshot snapshot) {
+    private FamilyResult family(MetricSnapshot snapshot) {
         try {
             MetricMetadata given = snapshot.getMetadata();
             MetricType type = typeOf(snapshot);

@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.collect;
 
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class CollectionRun {
      * @param families includes a {@link FailedFamily} for each call without a value
      * @param filtered whether calls were left out because no scraper has asked for them
      */
-    public record Outcome(List<CollectionResult> families, boolean filtered) {}
+    public record Outcome(List<FamilyResult> families, boolean filtered) {}
 
     /** @param budget how long the collection may take */
     public CollectionRun(List<SourceCalls<?>> calls, NameFilter filter, Duration budget, LongSupplier nanoTime) {

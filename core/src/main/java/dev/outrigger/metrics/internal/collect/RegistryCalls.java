@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.collect;
 
 import dev.outrigger.metrics.SampleSuffix;
-import dev.outrigger.metrics.internal.model.CollectionResult;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * each of its families, and the collectors without a name every time. A family that has failed keeps a call of its own until it
  * succeeds, so the search is not repeated at each scrape.
  */
-public final class RegistryCalls extends SourceCalls<CollectionResult> {
+public final class RegistryCalls extends SourceCalls<FamilyResult> {
 
     /** Bisection finds one collector that throws among a thousand in twenty calls. */
     private static final int PARTS_IF_THROWN = 2;
@@ -47,24 +47,24 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
     public interface Registry {
 
         /** Collects all families. */
-        List<CollectionResult> collect();
+        List<FamilyResult> collect();
 
         /** Collects the families with a name that a filter accepts. */
-        List<CollectionResult> collect(Predicate<String> names);
+        List<FamilyResult> collect(Predicate<String> names);
 
         /** Returns a call that expands into one call for each collector. Empty if the registry cannot list its collectors. */
-        default Optional<HostCall<CollectionResult>> collectors() {
+        default Optional<HostCall<FamilyResult>> collectors() {
             return Optional.empty();
         }
 
         /** Receives the families of each collection. */
-        default void collected(List<CollectionResult> families) {}
+        default void collected(List<FamilyResult> families) {}
     }
 
     @Override
-    protected List<HostCall<CollectionResult>> first() {
+    protected List<HostCall<FamilyResult>> first() {
         return registry.collectors().map(List::of).orElseGet(() -> {
-            List<HostCall<CollectionResult>> calls = new ArrayList<>();
+            List<HostCall<FamilyResult>> calls = new ArrayList<>();
             Set<String> excluded = new HashSet<>();
             for (Part part : suspects) {
                 calls.add(new PartsCall(List.of(part)));
@@ -76,8 +76,8 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
     }
 
     @Override
-    protected List<CollectionResult> families(List<CollectionResult> values) {
-        values.sort(Comparator.comparing(CollectionResult::name)); // Fast for one call, whose families are sorted.
+    protected List<FamilyResult> families(List<FamilyResult> values) {
+        values.sort(Comparator.comparing(FamilyResult::name)); // Fast for one call, whose families are sorted.
         registry.collected(values);
         return values;
     }
@@ -101,7 +101,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
         return !base.isEmpty() && suffixes.stream().anyMatch(suffix -> name.equals(base + suffix.text()));
     }
 
-    private HostCall.Result<CollectionResult> divide(List<Part> parts, boolean hangs) {
+    private HostCall.Result<FamilyResult> divide(List<Part> parts, boolean hangs) {
         int most = hangs ? PARTS_IF_HUNG : PARTS_IF_THROWN;
         int count = parts.size() < 2 * most ? parts.size() : most; // Avoids an extra step for a few pairs.
         List<PartsCall> calls = new ArrayList<>();
@@ -116,7 +116,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
     private record Part(String base, Set<String> names) {}
 
     /** Collects all families except the suspects. Normally that is the whole registry. */
-    private final class RestCall implements HostCall<CollectionResult> {
+    private final class RestCall implements HostCall<FamilyResult> {
 
         private final Set<String> excluded;
 
@@ -135,15 +135,15 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
         }
 
         @Override
-        public Result<CollectionResult> run() {
-            List<CollectionResult> families =
+        public Result<FamilyResult> run() {
+            List<FamilyResult> families =
                     excluded.isEmpty() ? registry.collect() : registry.collect(name -> !excluded.contains(name));
             suspects.removeIf(part -> !excluded.contains(part.base));
             return Result.of(families);
         }
 
         @Override
-        public Optional<HostCall<CollectionResult>> fallback(boolean hangs) {
+        public Optional<HostCall<FamilyResult>> fallback(boolean hangs) {
             return Optional.of(HostCall.of("", "names", () -> divide(parts(names()), hangs)));
         }
 
@@ -159,7 +159,7 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
         }
     }
 
-    private final class PartsCall implements HostCall<CollectionResult> {
+    private final class PartsCall implements HostCall<FamilyResult> {
 
         private final List<Part> parts;
 
@@ -188,19 +188,19 @@ public final class RegistryCalls extends SourceCalls<CollectionResult> {
         }
 
         @Override
-        public Result<CollectionResult> run() {
+        public Result<FamilyResult> run() {
             Set<String> wanted = new HashSet<>();
             parts.forEach(part -> wanted.addAll(part.names));
             if (parts.size() == 1) {
                 suspects.add(parts.get(0));
             }
-            List<CollectionResult> families = registry.collect(wanted::contains);
+            List<FamilyResult> families = registry.collect(wanted::contains);
             parts.forEach(suspects::remove);
             return Result.of(families);
         }
 
         @Override
-        public Optional<HostCall<CollectionResult>> fallback(boolean hangs) {
+        public Optional<HostCall<FamilyResult>> fallback(boolean hangs) {
             suspects.addAll(parts);
             return parts.size() == 1
                     ? Optional.empty()

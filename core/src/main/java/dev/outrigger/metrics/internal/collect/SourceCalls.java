@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.collect;
 
 import dev.outrigger.metrics.MetricFamily;
-import dev.outrigger.metrics.internal.model.CollectionResult;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ public abstract class SourceCalls<T> {
     protected abstract List<? extends HostCall<T>> first();
 
     /** Makes families of the values, which are in the order of the calls. Writing these families runs no code of the host. */
-    protected abstract List<CollectionResult> families(List<T> values);
+    protected abstract List<FamilyResult> families(List<T> values);
 
     /** Returns whether this source loses a metric name to every other source, and not only to earlier ones. */
     public boolean yieldsNames() {

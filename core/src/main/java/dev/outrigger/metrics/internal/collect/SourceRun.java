@@ -3,8 +3,8 @@ package dev.outrigger.metrics.internal.collect;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.metrics.internal.collect.CollectionRun.Outcome;
 import dev.outrigger.metrics.internal.collect.RunningCalls.Running;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -32,20 +32,20 @@ public final class SourceRun<T> {
     private final SourceCalls<T> calls;
     private final RunningCalls running;
     private final LongSupplier nanoTime;
-    private final List<CallNode<T>> roots;
-    private final Deque<CallNode<T>> queue = new ArrayDeque<>();
+    private final List<HostCallNode<T>> roots;
+    private final Deque<HostCallNode<T>> queue = new ArrayDeque<>();
 
     /** The calls of this collection that have not returned. */
-    private final List<CallNode<T>> active = new ArrayList<>();
+    private final List<HostCallNode<T>> active = new ArrayList<>();
 
     /** Calls that another collection is making, and that are made again when they return. */
-    private final List<CallNode<T>> blocked = new ArrayList<>();
+    private final List<HostCallNode<T>> blocked = new ArrayList<>();
 
     /** Calls that wait until another one of their kind returns. */
-    private final Map<Object, Deque<CallNode<T>>> deferred = new HashMap<>();
+    private final Map<Object, Deque<HostCallNode<T>>> deferred = new HashMap<>();
 
     /** Calls whose values no scraper has asked for. */
-    private final List<CallNode<T>> unselected = new ArrayList<>();
+    private final List<HostCallNode<T>> unselected = new ArrayList<>();
 
     private final long startNanos;
     private NameFilter filter;
@@ -79,7 +79,7 @@ public final class SourceRun<T> {
 
     /** Makes calls on this thread until none is left. */
     void work() {
-        for (CallNode<T> node = start(); node != null; node = start()) {
+        for (HostCallNode<T> node = start(); node != null; node = start()) {
             HostCall.Result<T> result = null;
             try {
                 result = node.call.run();
@@ -150,7 +150,7 @@ public final class SourceRun<T> {
             roots.forEach(node -> gather(node, allHang, values, lost));
             filtered = !unselected.isEmpty();
         }
-        List<CollectionResult> families = new ArrayList<>(calls.families(values));
+        List<FamilyResult> families = new ArrayList<>(calls.families(values));
         lost.forEach(loss -> families.add(loss.get()));
         return new Outcome(families, filtered);
     }
@@ -158,7 +158,7 @@ public final class SourceRun<T> {
     /** Releases the collected values. Otherwise a call that never returns would keep them in memory forever. */
     void release() {
         synchronized (running) {
-            roots.forEach(CallNode::release);
+            roots.forEach(HostCallNode::release);
             queue.removeIf(node -> !node.call.preparesLaterScrapes());
             blocked.clear();
             deferred.values().forEach(nodes -> nodes.removeIf(node -> !node.call.preparesLaterScrapes()));
@@ -166,32 +166,32 @@ public final class SourceRun<T> {
         }
     }
 
-    private boolean areObsolete(List<CallNode<T>> nodes) {
-        return nodes.isEmpty() || nodes.stream().allMatch(CallNode::isObsolete);
+    private boolean areObsolete(List<HostCallNode<T>> nodes) {
+        return nodes.isEmpty() || nodes.stream().allMatch(HostCallNode::isObsolete);
     }
 
     private boolean hasWork() {
         return !stopped && !queue.isEmpty() && !running.isFull();
     }
 
-    private List<CallNode<T>> enqueue(List<? extends HostCall<T>> next, @Nullable CallNode<T> replaces) {
+    private List<HostCallNode<T>> enqueue(List<? extends HostCall<T>> next, @Nullable HostCallNode<T> replaces) {
         if (next.isEmpty()) {
             return List.of();
         }
-        List<CallNode<T>> nodes = new ArrayList<>(next.size());
+        List<HostCallNode<T>> nodes = new ArrayList<>(next.size());
         for (HostCall<T> call : next) {
-            nodes.add(new CallNode<>(call, replaces));
+            nodes.add(new HostCallNode<>(call, replaces));
         }
         queue.addAll(nodes);
         return nodes;
     }
 
     /** Returns the next call that may be made now. */
-    private @Nullable CallNode<T> start() {
+    private @Nullable HostCallNode<T> start() {
         synchronized (running) {
             workerExpected = false;
             while (!queue.isEmpty() && !running.isFull() && (!stopped || mayPrepare.getAsBoolean())) {
-                CallNode<T> node = queue.remove();
+                HostCallNode<T> node = queue.remove();
                 if ((stopped ? node.call.preparesLaterScrapes() : !node.isObsolete()) && tryStart(node)) {
                     return node;
                 }
@@ -200,7 +200,7 @@ public final class SourceRun<T> {
         }
     }
 
-    private boolean tryStart(CallNode<T> node) {
+    private boolean tryStart(HostCallNode<T> node) {
         node.selected = node.call.isSelectedBy(filter);
         if (!node.selected) {
             unselected.add(node);
@@ -226,7 +226,7 @@ public final class SourceRun<T> {
     }
 
     /** Queues a blocked call again, if the other collection's call has returned or is overdue. */
-    private boolean resume(CallNode<T> node, long now) {
+    private boolean resume(HostCallNode<T> node, long now) {
         Running other = running.get(node.call.key());
         if (other != null && !other.isOverdue(budgetNanos, now)) {
             fallBackIfLate(node, now);
@@ -241,14 +241,14 @@ public final class SourceRun<T> {
      * Starts the fallback once a call has used half of its time and has outlasted the last slow answer by a quarter. So a host that is only slow
      * needs no fallback from its second collection on.
      */
-    private void fallBackIfLate(CallNode<T> node, long now) {
+    private void fallBackIfLate(HostCallNode<T> node, long now) {
         long waited = now - node.startNanos;
         if (waited >= startNanos + budgetNanos - now && waited > running.slowAnswerNanos * 5 / 4) {
             fallBack(node, true);
         }
     }
 
-    private void end(CallNode<T> node, HostCall.@Nullable Result<T> result) {
+    private void end(HostCallNode<T> node, HostCall.@Nullable Result<T> result) {
         synchronized (running) {
             Running ended = node.running;
             node.running = null;
@@ -257,7 +257,7 @@ public final class SourceRun<T> {
                 return;
             }
             running.remove(ended);
-            Deque<CallNode<T>> waiting = deferred.isEmpty() ? null : deferred.remove(ended.kind);
+            Deque<HostCallNode<T>> waiting = deferred.isEmpty() ? null : deferred.remove(ended.kind);
             if (waiting != null) {
                 queue.addAll(waiting);
             }
@@ -276,13 +276,13 @@ public final class SourceRun<T> {
         }
     }
 
-    private void fallBack(CallNode<T> node, boolean hangs) {
+    private void fallBack(HostCallNode<T> node, boolean hangs) {
         if (node.next.isEmpty()) {
             node.call.fallback(hangs).ifPresent(call -> node.next = enqueue(List.of(call), node));
         }
     }
 
-    private void gather(CallNode<T> node, boolean allHang, List<T> values, List<Supplier<FailedFamily>> lost) {
+    private void gather(HostCallNode<T> node, boolean allHang, List<T> values, List<Supplier<FailedFamily>> lost) {
         if (node.values != null) {
             values.addAll(node.values);
         } else if (node.next.isEmpty() && node.selected) {
@@ -302,11 +302,11 @@ public final class SourceRun<T> {
         }
     }
 
-    private boolean waitsForOthers(CallNode<T> node) {
+    private boolean waitsForOthers(HostCallNode<T> node) {
         return running.isFull() || running.isFull(node.call.kind(), node.call.maxOfKind());
     }
 
-    private Supplier<Throwable> causeOf(CallNode<T> node) {
+    private Supplier<Throwable> causeOf(HostCallNode<T> node) {
         if (node.running != null) {
             return node.running::timeout;
         }

@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.jmx;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
 import dev.outrigger.metrics.internal.jmx.JmxBeanReader.Numbers;
-import dev.outrigger.metrics.internal.model.CollectionResult;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     }
 
     @Override
-    protected List<CollectionResult> families(List<Numbers> values) {
+    protected List<FamilyResult> families(List<Numbers> values) {
         JmxFamilies families = new JmxFamilies();
         values.forEach(families::add);
         return families.toList();

@@ -1,9 +1,9 @@
 package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.MetricType;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.UnservableException;
@@ -56,8 +56,8 @@ public final class JmxFamilies {
     }
 
     /** Returns the families sorted by name, and then a {@link FailedFamily} for each loss. The caller may change the list. */
-    public List<CollectionResult> toList() {
-        List<CollectionResult> list = new ArrayList<>(families.size() + losses.size());
+    public List<FamilyResult> toList() {
+        List<FamilyResult> list = new ArrayList<>(families.size() + losses.size());
         new TreeMap<>(families).forEach((name, family) -> {
             Metadata metadata = Metadata.of(name, MetricType.UNKNOWN, family.help, "");
             list.add(new Family(metadata, family.samples, false));

@@ -19,7 +19,7 @@ abstract class LeafWalk {
     private int partsLeft;
 
     /** Receives a {@code Number}, {@code Boolean} or {@code String}. */
-    abstract void value(LeafNode node, Object value);
+    abstract void value(RuleCacheNode node, Object value);
 
     /** Receives a leaf that rules do not see: null, or an object of another class. */
     abstract void other(Leaf leaf, @Nullable Object value);
@@ -29,12 +29,12 @@ abstract class LeafWalk {
 
     abstract void fault(Leaf leaf, Throwable cause);
 
-    final void walk(LeafNode attribute, @Nullable Object value) {
+    final void walk(RuleCacheNode attribute, @Nullable Object value) {
         partsLeft = JmxValues.MAX_PARTS;
         visit(attribute, value, 0);
     }
 
-    private void visit(LeafNode node, @Nullable Object value, int depth) {
+    private void visit(RuleCacheNode node, @Nullable Object value, int depth) {
         try {
             if (value instanceof Number || value instanceof String || value instanceof Boolean) {
                 node.forgetItems();
@@ -51,7 +51,7 @@ abstract class LeafWalk {
     }
 
     @SuppressWarnings("JavaUtilDate")
-    private void convert(LeafNode node, @Nullable Object value, int depth) {
+    private void convert(RuleCacheNode node, @Nullable Object value, int depth) {
         if (value instanceof CompositeData composite) {
             node.forgetRows();
             visitItems(node, composite, List.of(), depth);
@@ -70,8 +70,8 @@ abstract class LeafWalk {
         }
     }
 
-    private void visitItems(LeafNode node, CompositeData composite, List<String> index, int depth) {
-        for (LeafNode.Item item : node.items(composite.getCompositeType(), index)) {
+    private void visitItems(RuleCacheNode node, CompositeData composite, List<String> index, int depth) {
+        for (RuleCacheNode.Item item : node.items(composite.getCompositeType(), index)) {
             if (!takePart(node)) {
                 return;
             }
@@ -83,11 +83,11 @@ abstract class LeafWalk {
         }
     }
 
-    private void visitRows(LeafNode node, TabularData table, int depth) {
+    private void visitRows(RuleCacheNode node, TabularData table, int depth) {
         table();
         List<String> index = List.copyOf(table.getTabularType().getIndexNames());
-        Map<List<Leaf.Key>, LeafNode> before = node.rows;
-        Map<List<Leaf.Key>, LeafNode> now = new HashMap<>();
+        Map<List<Leaf.Key>, RuleCacheNode> before = node.rows;
+        Map<List<Leaf.Key>, RuleCacheNode> now = new HashMap<>();
         node.rows = now;
         for (Object each : table.values()) {
             if (!takePart(node)) {
@@ -96,7 +96,7 @@ abstract class LeafWalk {
             try {
                 CompositeData columns = (CompositeData) each;
                 List<Leaf.Key> keys = keys(node.leaf.keys(), columns, index);
-                LeafNode row = before.get(keys);
+                RuleCacheNode row = before.get(keys);
                 row = row == null ? node.row(keys) : row;
                 now.put(row.leaf.keys(), row);
                 visitItems(row, columns, index, depth);
@@ -147,7 +147,7 @@ abstract class LeafWalk {
         return position;
     }
 
-    private boolean takePart(LeafNode node) {
+    private boolean takePart(RuleCacheNode node) {
         if (partsLeft-- == 0) {
             fault(node.leaf, JmxValues.tooLarge());
         }

@@ -53,7 +53,7 @@ final class RuleAttributes {
     /** One readable attribute. */
     static final class Slot {
 
-        final LeafNode node;
+        final RuleCacheNode node;
 
         /** The declared type if it is reliable, because a Java interface defines the MBean; otherwise null. */
         final @Nullable String certainType;
@@ -61,7 +61,7 @@ final class RuleAttributes {
         private Use use = Use.READ;
 
         private Slot(Leaf leaf, @Nullable String certainType) {
-            this.node = new LeafNode(leaf);
+            this.node = new RuleCacheNode(leaf);
             this.certainType = certainType;
         }
 

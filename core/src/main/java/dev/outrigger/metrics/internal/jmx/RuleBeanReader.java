@@ -117,7 +117,7 @@ final class RuleBeanReader {
         void unread(String attribute, boolean throwing);
     }
 
-    private record Extra(LeafNode node, Object value) {}
+    private record Extra(RuleCacheNode node, Object value) {}
 
     /** @param matches receives the matching rule of each leaf, at each read */
     RuleBeanReader(
@@ -140,8 +140,8 @@ final class RuleBeanReader {
         this.extras = customizer == null
                 ? List.of()
                 : customizer.extraMetrics().stream()
-                        .map(extra ->
-                                new Extra(new LeafNode(all.leaf(extra.name(), extra.description())), extra.value()))
+                        .map(extra -> new Extra(
+                                new RuleCacheNode(all.leaf(extra.name(), extra.description())), extra.value()))
                         .toList();
     }
 
@@ -258,7 +258,7 @@ final class RuleBeanReader {
         private @Nullable Slot attribute;
 
         @Override
-        void value(LeafNode node, Object value) {
+        void value(RuleCacheNode node, Object value) {
             RuleCache cache = node.cache(rules);
             RuleOutcome outcome = cache.apply(value);
             if (outcome instanceof Series series && !labels.isEmpty()) {

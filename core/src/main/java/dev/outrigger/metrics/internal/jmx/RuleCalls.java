@@ -4,7 +4,7 @@ import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
 import dev.outrigger.metrics.internal.jmx.RuleScrapeCache.Part;
 import dev.outrigger.metrics.internal.jmx.RuleScrapeCache.Start;
-import dev.outrigger.metrics.internal.model.CollectionResult;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import java.time.Duration;
 import java.util.List;
@@ -62,11 +62,11 @@ public final class RuleCalls extends SourceCalls<Part> {
     }
 
     @Override
-    protected List<CollectionResult> families(List<Part> values) {
+    protected List<FamilyResult> families(List<Part> values) {
         if (!values.isEmpty() && values.get(0) instanceof Start start) {
             return start.scrapes().end(start, values);
         }
-        return List.copyOf(ScrapeStatus.of(0, System.nanoTime() - latestStartNanos, true));
+        return List.copyOf(ExporterScrapeMetrics.of(0, System.nanoTime() - latestStartNanos, true));
     }
 
     private Optional<RuleScrapeCache> scrapesWith(RuleSet set) {

@@ -4,8 +4,8 @@ import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
 import dev.outrigger.metrics.internal.jmx.RuleExplanationText.Section;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class RuleExplanationCalls extends SourceCalls<RuleExplanationCalls.Part> 
     }
 
     @Override
-    protected List<CollectionResult> families(List<Part> values) {
+    protected List<FamilyResult> families(List<Part> values) {
         parts.addAll(values);
         return List.of();
     }

@@ -6,9 +6,9 @@ import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Layout;
 import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Loss;
 import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Reading;
 import dev.outrigger.metrics.internal.jmx.RuleFamily.Member;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
-import dev.outrigger.metrics.internal.model.SampleLoss;
+import dev.outrigger.metrics.internal.model.FamilyResult;
+import dev.outrigger.metrics.internal.model.SampleLossException;
 import dev.outrigger.metrics.internal.rules.RuleOutcome.Lost;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,9 +98,9 @@ final class RuleFamilies {
      * @param layouts also those of MBeans that were not read, so that the types and labels of the others do not change
      * @param readings for each layout its reading, or null
      */
-    List<CollectionResult> fill(List<Layout> layouts, List<@Nullable Reading> readings) {
+    List<FamilyResult> fill(List<Layout> layouts, List<@Nullable Reading> readings) {
         Collection<RuleFamily> families = group(layouts);
-        List<CollectionResult> collected = new ArrayList<>();
+        List<FamilyResult> collected = new ArrayList<>();
         Map<Lost, List<Loss>> byCause = new LinkedHashMap<>();
         Consumer<Loss> losses = loss ->
                 byCause.computeIfAbsent(loss.lost(), any -> new ArrayList<>()).add(loss);
@@ -144,6 +144,6 @@ final class RuleFamilies {
         String samples = losses.size() == 1
                 ? "The sample of " + leaf + " is lost. "
                 : losses.size() + " samples are lost, such as that of " + leaf + ". ";
-        return new FailedFamily(lost.rule().origin(), new SampleLoss(lost.cause(), samples + lost.cause()));
+        return new FailedFamily(lost.rule().origin(), new SampleLossException(lost.cause(), samples + lost.cause()));
     }
 }

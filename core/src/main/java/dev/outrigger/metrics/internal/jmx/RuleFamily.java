@@ -71,7 +71,7 @@ final class RuleFamily {
         this.metadata = Metadata.of(first.name(), type, first.help(), "");
         this.origin = first.rule().origin();
         this.namesOf020 = namesOf020;
-        this.reserved = ScrapeStatus.has(first.name());
+        this.reserved = ExporterScrapeMetrics.has(first.name());
         boolean needsObjectName =
                 !namesOf020 && found.stream().map(Member::labels).distinct().count() < found.size();
         this.members = found.stream()

@@ -3,10 +3,10 @@ package dev.outrigger.metrics.internal.jmx;
 import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Layout;
 import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Reading;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.NameFilter;
-import dev.outrigger.metrics.internal.model.SampleLoss;
+import dev.outrigger.metrics.internal.model.SampleLossException;
 import dev.outrigger.metrics.internal.rules.Rule;
 import dev.outrigger.metrics.internal.rules.RuleSet;
 import java.time.Duration;
@@ -128,7 +128,7 @@ final class RuleScrapeCache {
     }
 
     /** Returns the families of a scrape. Runs no code of the host. For any thread. */
-    List<CollectionResult> end(Start start, List<Part> parts) {
+    List<FamilyResult> end(Start start, List<Part> parts) {
         @Nullable Reading[] byPosition = new Reading[start.beans.size()];
         long firstUncached = Long.MAX_VALUE;
         boolean complete = true;
@@ -153,7 +153,7 @@ final class RuleScrapeCache {
                 readings.add(reading);
             }
         }
-        List<CollectionResult> collected;
+        List<FamilyResult> collected;
         synchronized (families) {
             collected = families.fill(layouts, readings);
         }
@@ -161,9 +161,9 @@ final class RuleScrapeCache {
             boolean fillingCaches = firstUncached != Long.MAX_VALUE;
             collected.add(new FailedFamily(
                     fillingCaches ? "new MBeans" : "remaining MBeans",
-                    new SampleLoss(fillingCaches ? UNCACHED : UNREAD)));
+                    new SampleLossException(fillingCaches ? UNCACHED : UNREAD)));
         }
-        collected.addAll(ScrapeStatus.of(cached, System.nanoTime() - start.nanos, !complete));
+        collected.addAll(ExporterScrapeMetrics.of(cached, System.nanoTime() - start.nanos, !complete));
         return collected;
     }
 

@@ -8,7 +8,7 @@ import dev.outrigger.metrics.SampleCursor;
  *
  * @param name what the log calls them; empty for the whole source
  */
-public record FailedFamily(String name, Throwable cause) implements CollectionResult {
+public record FailedFamily(String name, Throwable cause) implements FamilyResult {
 
     /** Returns the failure of a family whose name is missing or wrong. The error identifies it in the log. */
     public static FailedFamily unnamed(Throwable cause) {

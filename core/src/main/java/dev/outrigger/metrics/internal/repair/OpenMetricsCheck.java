@@ -27,7 +27,7 @@ final class OpenMetricsCheck {
 
     private final Metadata family;
     private final int wanted;
-    private final HistogramSeries series = new HistogramSeries();
+    private final HistogramSeriesCheck series = new HistogramSeriesCheck();
 
     /** This and the next field are by the position of the sample in the family. */
     private final BitSet leftOut = new BitSet();
@@ -108,7 +108,7 @@ final class OpenMetricsCheck {
                 family.hasSingleValues()
                         || (family.type() == MetricType.SUMMARY ? isQuantile(sample) : isState(sample));
             case TOTAL, SUM -> sample.value >= 0;
-            case COUNT -> HistogramSeries.isCount(sample.value);
+            case COUNT -> HistogramSeriesCheck.isCount(sample.value);
             case INFO -> sample.value == 1;
             case CREATED, BUCKET, GCOUNT, GSUM -> true;
         };
@@ -116,7 +116,7 @@ final class OpenMetricsCheck {
 
     private static boolean isQuantile(Sample sample) {
         int label = sample.indexOfLabel("quantile");
-        double quantile = label < 0 ? Double.NaN : HistogramSeries.number(sample.labelValue(label));
+        double quantile = label < 0 ? Double.NaN : HistogramSeriesCheck.number(sample.labelValue(label));
         return quantile >= 0 && quantile <= 1 && !(sample.value < 0);
     }
 

@@ -101,7 +101,7 @@ final class ProtobufSeries {
         }
         int index = sample.indexOfLabel(label);
         String text = index < 0 ? "NaN" : sample.labelValue(index);
-        pairs[2 * size] = text.equals("Infinity") ? Double.POSITIVE_INFINITY : HistogramSeries.number(text);
+        pairs[2 * size] = text.equals("Infinity") ? Double.POSITIVE_INFINITY : HistogramSeriesCheck.number(text);
         pairs[2 * size + 1] = sample.value;
         size++;
     }
@@ -122,7 +122,7 @@ final class ProtobufSeries {
     }
 
     private static long whole(double number) {
-        require(HistogramSeries.isCount(number) && number < Long.MAX_VALUE);
+        require(HistogramSeriesCheck.isCount(number) && number < Long.MAX_VALUE);
         return (long) number;
     }
 

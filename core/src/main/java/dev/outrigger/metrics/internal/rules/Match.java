@@ -102,7 +102,7 @@ final class Match {
                 return new RuleOutcome.Lost(rule, template.fault);
             }
         }
-        LabelList labels = labels(naming);
+        LabelSetBuilder labels = labels(naming);
         String fault = labels.fault();
         if (fault != null) {
             return new RuleOutcome.Lost(rule, fault);
@@ -129,8 +129,8 @@ final class Match {
         return name.append('_').append(leaf.attribute(rule.fields.snakeCase())).toString();
     }
 
-    private LabelList labels(ExporterNaming naming) {
-        LabelList labels = new LabelList(naming);
+    private LabelSetBuilder labels(ExporterNaming naming) {
+        LabelSetBuilder labels = new LabelSetBuilder(naming);
         if (rule.name == null) {
             List<Leaf.Key> keys = texts.leaf.keys();
             keys.stream().skip(1).forEach(key -> labels.add(key.name(), key.value()));

@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.rules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the rules make of all {@linkplain NumberText plain numbers} at one leaf. Immutable. */
+/** What the rules make of all {@linkplain PlainNumberSyntax plain numbers} at one leaf. Immutable. */
 sealed interface OutcomeForNumbers {
 
     /** Stands for every number, where the {@link PatternAnalysis} has shown that all are matched alike. */
@@ -24,7 +24,7 @@ sealed interface OutcomeForNumbers {
         double number(Number value) {
             return switch (source) {
                 case NUMBER -> value.doubleValue() * operand;
-                case TEXT -> NumberText.parsed(value) * operand;
+                case TEXT -> PlainNumberSyntax.parsed(value) * operand;
                 case CONSTANT -> operand;
             };
         }

@@ -55,13 +55,13 @@ final class PatternAnalysis {
             }
         }
         try {
-            return root == null ? Verdict.DEPENDS : verdict(root, new PatternScan(text));
+            return root == null ? Verdict.DEPENDS : verdict(root, new PatternAnalysisPass(text));
         } catch (MatchBudget.ExceededException e) {
             return Verdict.DEPENDS;
         }
     }
 
-    private Verdict verdict(PatternNode pattern, PatternScan scan) {
+    private Verdict verdict(PatternNode pattern, PatternAnalysisPass scan) {
         // The pattern must cover all line breaks, since the ".*" on its two sides do not.
         int latestStart = scan.inNumber;
         int earliestEnd = 0;
@@ -91,7 +91,7 @@ final class PatternAnalysis {
     private static List<String> literals(PatternNode.Sequence sequence) {
         return sequence.parts().stream()
                 .map(part -> part instanceof PatternNode.Literal literal ? literal.text() : "")
-                .map(text -> text.substring(0, NumberText.startOfEnding(text)))
+                .map(text -> text.substring(0, PlainNumberSyntax.startOfEnding(text)))
                 .filter(text -> !text.isEmpty())
                 .distinct()
                 .sorted((a, b) -> b.length() - a.length())

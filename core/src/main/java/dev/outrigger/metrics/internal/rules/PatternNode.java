@@ -8,7 +8,7 @@ import java.util.List;
 sealed interface PatternNode {
 
     /** Returns the positions at which this part can end if it begins at one of the given ones. Changes neither set. */
-    BitSet after(BitSet from, PatternScan scan);
+    BitSet after(BitSet from, PatternAnalysisPass scan);
 
     /** Returns the variant of this node for the end of a pattern, where nothing follows that could make it backtrack. */
     default PatternNode asLast() {
@@ -19,9 +19,9 @@ sealed interface PatternNode {
     record Literal(String text) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             BitSet to = scan.newPositions();
-            int ending = NumberText.startOfEnding(text);
+            int ending = PlainNumberSyntax.startOfEnding(text);
             for (int p = from.nextSetBit(0); p >= 0; p = from.nextSetBit(p + 1)) {
                 int known = Math.max(0, scan.end - p);
                 if (known >= text.length()) {
@@ -44,12 +44,13 @@ sealed interface PatternNode {
     record OneOf(BitSet ascii, boolean hasSomeOfNumbers, boolean hasAllOfNumbers) implements PatternNode {
 
         static OneOf of(BitSet ascii) {
-            long members = NumberText.CHARACTERS.chars().filter(ascii::get).count();
-            return new OneOf(ascii, members > 0, members == NumberText.CHARACTERS.length());
+            long members =
+                    PlainNumberSyntax.CHARACTERS.chars().filter(ascii::get).count();
+            return new OneOf(ascii, members > 0, members == PlainNumberSyntax.CHARACTERS.length());
         }
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             BitSet to = scan.newPositions();
             for (int p = from.nextSetBit(0); p >= 0; p = from.nextSetBit(p + 1)) {
                 if (p >= scan.end) {
@@ -76,7 +77,7 @@ sealed interface PatternNode {
     record Run(OneOf member, boolean takesAll, boolean last) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             BitSet to = scan.newPositions();
             int p = from.nextSetBit(0);
             while (p >= 0 && p <= scan.end) {
@@ -106,7 +107,7 @@ sealed interface PatternNode {
     record Loop(PatternNode body) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             BitSet to = scan.newPositions();
             BitSet fresh = from;
             while (!fresh.isEmpty()) {
@@ -123,7 +124,7 @@ sealed interface PatternNode {
     record Sequence(List<PatternNode> parts) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             BitSet to = from;
             for (int i = 0; i < parts.size() && !to.isEmpty(); i++) {
                 to = parts.get(i).after(to, scan);
@@ -145,7 +146,7 @@ sealed interface PatternNode {
     record Choice(List<PatternNode> branches) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             BitSet to = scan.newPositions();
             branches.forEach(branch -> to.or(branch.after(from, scan)));
             return to;
@@ -161,7 +162,7 @@ sealed interface PatternNode {
     record Start() implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             return from.get(0, 1);
         }
     }
@@ -170,7 +171,7 @@ sealed interface PatternNode {
     record Peek(PatternNode body) implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             if (body.after(from.get(0, scan.inNumber), scan).get(scan.inNumber)) {
                 scan.peeked = true;
             }
@@ -185,7 +186,7 @@ sealed interface PatternNode {
     record Condition() implements PatternNode {
 
         @Override
-        public BitSet after(BitSet from, PatternScan scan) {
+        public BitSet after(BitSet from, PatternAnalysisPass scan) {
             return from;
         }
     }

@@ -42,7 +42,8 @@ public final class RuleCache {
      * @param value a {@code Number}, {@code Boolean} or {@code String}. The caller converts dates and enums
      */
     public RuleOutcome apply(Object value) {
-        OutcomeForNumbers decision = value instanceof Number given && NumberText.isPlain(given) ? forNumbers() : null;
+        OutcomeForNumbers decision =
+                value instanceof Number given && PlainNumberSyntax.isPlain(given) ? forNumbers() : null;
         if (decision instanceof OutcomeForNumbers.Fixed fixed) {
             number = fixed.number((Number) value);
             lastValue = null;
@@ -61,7 +62,7 @@ public final class RuleCache {
 
     /** Returns false if all values of the same class as this value give the same series, or if none of them gives a series. */
     public boolean dependsOn(Object value) {
-        if (value instanceof Number given && NumberText.isPlain(given)) {
+        if (value instanceof Number given && PlainNumberSyntax.isPlain(given)) {
             return forNumbers() instanceof OutcomeForNumbers.Open;
         }
         return !(value instanceof String) || rules.setsValues();
@@ -92,7 +93,7 @@ public final class RuleCache {
             last = result.outcome();
         }
         number = result.number();
-        lastValue = value instanceof Number given && !NumberText.isBoxed(given) ? null : value;
+        lastValue = value instanceof Number given && !PlainNumberSyntax.isBoxed(given) ? null : value;
     }
 
     private Match.Result match(List<Rule> candidates, MatchInputs texts, Object value) {

@@ -58,7 +58,7 @@ public final class RuleSet {
 
     /** Adds a customizer's attributes to a series as labels. Returns a loss instead if a label name is invalid or already in use. */
     public RuleOutcome withLabels(Series series, Map<String, String> attributes) {
-        LabelList labels = new LabelList(naming);
+        LabelSetBuilder labels = new LabelSetBuilder(naming);
         labels.addAll(series.labels());
         attributes.forEach(labels::add);
         String fault = labels.fault();

@@ -2,9 +2,9 @@ package dev.outrigger.metrics.internal.simpleclient;
 
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.collect.RegistryCalls;
-import dev.outrigger.metrics.internal.model.CollectionResult;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.Metadata;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
@@ -26,24 +26,24 @@ public record SimpleclientFamilies(CollectorRegistry registry) implements Regist
     };
 
     @Override
-    public List<CollectionResult> collect() {
+    public List<FamilyResult> collect() {
         return families(registry.metricFamilySamples());
     }
 
     @Override
-    public List<CollectionResult> collect(Predicate<String> names) {
+    public List<FamilyResult> collect(Predicate<String> names) {
         return families(registry.filteredMetricFamilySamples(names::test));
     }
 
-    private static List<CollectionResult> families(Enumeration<MetricFamilySamples> collected) {
+    private static List<FamilyResult> families(Enumeration<MetricFamilySamples> collected) {
         List<MetricFamilySamples> sorted = Collections.list(collected);
         sorted.sort(BY_NAME_AND_TYPE);
-        List<CollectionResult> families = new ArrayList<>(sorted.size());
+        List<FamilyResult> families = new ArrayList<>(sorted.size());
         sorted.forEach(each -> families.add(family(each)));
         return families;
     }
 
-    private static CollectionResult family(MetricFamilySamples family) {
+    private static FamilyResult family(MetricFamilySamples family) {
         try {
             MetricType type = MetricType.valueOf(family.type.name()); // Both enums have the same names.
             Metadata metadata =

@@ -17,13 +17,13 @@ final class ConnectionInitializer {
     /** This many rejected clients at a time get a response. They do not count as connections. */
     private static final int MAX_REJECTED = 64;
 
-    private final ServerContext context;
+    private final ListenerContext context;
     private final Optional<TlsSource> tls;
     private final AddressFilter addressFilter;
     private final RateLimitedWarnings warnings;
     private final Set<Channel> rejected = new LinkedHashSet<>();
 
-    ConnectionInitializer(ServerContext context, Optional<TlsSource> tls) {
+    ConnectionInitializer(ListenerContext context, Optional<TlsSource> tls) {
         this.context = context;
         this.tls = tls;
         this.addressFilter = context.dispatcher().accessControl().addressFilter();

@@ -15,9 +15,12 @@ import java.util.concurrent.TimeUnit;
  * shares.
  */
 public record EventLoopHolder(
-        EventTransport transport, Optional<EventLoopGroup> ownedGroup, EventLoop eventLoop, List<Thread> ownedThreads) {
+        EventLoopTransport transport,
+        Optional<EventLoopGroup> ownedGroup,
+        EventLoop eventLoop,
+        List<Thread> ownedThreads) {
 
-    public static EventLoopHolder owned(EventTransport transport) {
+    public static EventLoopHolder owned(EventLoopTransport transport) {
         List<Thread> threads = new CopyOnWriteArrayList<>();
         EventLoopGroup group = transport.newGroup(threadFactory(threads));
         return new EventLoopHolder(transport, Optional.of(group), group.next(), threads);
@@ -39,7 +42,7 @@ public record EventLoopHolder(
                     "The sidecar cannot start on one of its own event loops, since it waits for them."
                             + " Call start() on another thread.");
         }
-        EventTransport transport = NettyThread.call(() -> EventTransport.of(loop));
+        EventLoopTransport transport = OneShotNettyThread.call(() -> EventLoopTransport.of(loop));
         // The first task starts the thread of the loop, which must not inherit from ours that it is a daemon.
         loop.execute(() -> {});
         return new EventLoopHolder(transport, Optional.empty(), loop, List.of());

@@ -29,11 +29,11 @@ final class HandlerInvoker {
 
     private static final Log LOG = Log.of("outrigger.http");
 
-    private final ServerContext context;
+    private final ListenerContext context;
     private final Channel channel;
     private final ResponseWriter responseWriter;
 
-    HandlerInvoker(ServerContext context, Channel channel, ResponseWriter responseWriter) {
+    HandlerInvoker(ListenerContext context, Channel channel, ResponseWriter responseWriter) {
         this.context = context;
         this.channel = channel;
         this.responseWriter = responseWriter;

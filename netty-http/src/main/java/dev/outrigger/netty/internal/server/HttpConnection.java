@@ -30,7 +30,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final Log LOG = Log.of("outrigger.http");
 
-    private final ServerContext context;
+    private final ListenerContext context;
     private final ConnectionRegistry connections;
     private final Channel channel;
     private final ReceiveBuffer receiveBuffer;
@@ -53,7 +53,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private boolean inputUnusable;
     private boolean inputEnded;
 
-    HttpConnection(ServerContext context, Channel channel, RemotePeer peer) {
+    HttpConnection(ListenerContext context, Channel channel, RemotePeer peer) {
         this.context = context;
         this.connections = context.connections();
         this.channel = channel;

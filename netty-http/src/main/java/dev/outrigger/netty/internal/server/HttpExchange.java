@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpExchange {
 
-    private final ServerContext context;
+    private final ListenerContext context;
     private final SendBuffer sendBuffer;
     private final RemotePeer peer;
 
@@ -36,7 +36,7 @@ final class HttpExchange {
     private Optional<String> refusal = Optional.empty();
     private @Nullable ClientStats client;
 
-    HttpExchange(ServerContext context, SendBuffer sendBuffer, RemotePeer peer) {
+    HttpExchange(ListenerContext context, SendBuffer sendBuffer, RemotePeer peer) {
         this.context = context;
         this.sendBuffer = sendBuffer;
         this.peer = peer;

@@ -17,14 +17,14 @@ final class HttpListener {
     private static final String PORT_SETTING = " (OUTRIGGER_PORT, if the program reads the sidecar's settings).";
     private static final String ADDRESS_SETTING = " (OUTRIGGER_ADDRESS, if the program reads the sidecar's settings).";
 
-    private final ServerContext context;
+    private final ListenerContext context;
     private final ConnectionInitializer initializer;
     private final ListenerChannel channel;
     private final SocketAddress address;
     private final Optional<SocketFile> socketFile;
 
     private HttpListener(
-            ServerContext context,
+            ListenerContext context,
             ConnectionInitializer initializer,
             ListenerChannel channel,
             SocketAddress address,
@@ -56,7 +56,7 @@ final class HttpListener {
 
     /** Binds an IP address to a channel that is open already, as {@link #bind} does. */
     static HttpListener bindTcp(ListenerConfig config, ListenerChannel channel) {
-        ServerContext context = config.context();
+        ListenerContext context = config.context();
         ConnectionInitializer initializer = new ConnectionInitializer(context, config.tls());
         SocketAddress address = ((BindAddress.Tcp) config.address()).address();
         ChannelFuture bound = channel.bind(address, initializer, context.connections());
@@ -69,9 +69,9 @@ final class HttpListener {
 
     private static HttpListener bindUnixSocket(
             ListenerConfig config, BindAddress.UnixSocket socket, ListenerChannel channel) {
-        ServerContext context = config.context();
+        ListenerContext context = config.context();
         ConnectionInitializer initializer = new ConnectionInitializer(context, config.tls());
-        EventTransport transport = channel.eventLoopHolder().transport();
+        EventLoopTransport transport = channel.eventLoopHolder().transport();
         SocketFile file = new SocketFile(socket);
         try {
             file.create(path -> channel.bind(transport.domainSocketAddress(path), initializer, context.connections())

@@ -13,12 +13,12 @@ final class IoEventLoopTransport {
     private IoEventLoopTransport() {}
 
     /** Returns the transport, or nothing if it is neither epoll nor NIO. */
-    static Optional<EventTransport> of(EventLoop loop) {
+    static Optional<EventLoopTransport> of(EventLoop loop) {
         if (loop instanceof IoEventLoop io) {
             if (Epoll.isAvailable() && io.isIoType(EpollIoHandler.class)) {
-                return Optional.of(EventTransport.EPOLL);
+                return Optional.of(EventLoopTransport.EPOLL);
             } else if (io.isIoType(NioIoHandler.class)) {
-                return Optional.of(EventTransport.NIO);
+                return Optional.of(EventLoopTransport.NIO);
             }
         }
         return Optional.empty();

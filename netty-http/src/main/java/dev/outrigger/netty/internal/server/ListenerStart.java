@@ -5,24 +5,25 @@ import io.netty.channel.EventLoopGroup;
 import java.util.Optional;
 
 /**
- * The listener and the event loop of a sidecar that starts. A {@link NettyThread} opens them, while the caller creates
+ * The listener and the event loop of a sidecar that starts. A {@link OneShotNettyThread} opens them, while the caller creates
  * the routes. In a new process both take long, since they load many classes.
  */
 public final class ListenerStart {
 
-    private final NettyThread<ListenerChannel> channel;
+    private final OneShotNettyThread<ListenerChannel> channel;
 
-    private ListenerStart(NettyThread<ListenerChannel> channel) {
+    private ListenerStart(OneShotNettyThread<ListenerChannel> channel) {
         this.channel = channel;
     }
 
     /** Begins to open the listener: on an event loop of the host's group if there is one, and otherwise on an own one. */
     public static ListenerStart of(Optional<EventLoopGroup> hosts) {
         if (hosts.isEmpty()) {
-            return new ListenerStart(NettyThread.start(() -> open(EventLoopHolder.owned(EventTransport.best()))));
+            return new ListenerStart(
+                    OneShotNettyThread.start(() -> open(EventLoopHolder.owned(EventLoopTransport.best()))));
         }
         EventLoopHolder shared = EventLoopHolder.shared(hosts.get());
-        return new ListenerStart(NettyThread.start(() -> open(shared)));
+        return new ListenerStart(OneShotNettyThread.start(() -> open(shared)));
     }
 
     private static ListenerChannel open(EventLoopHolder eventLoopHolder) {
@@ -48,7 +49,7 @@ public final class ListenerStart {
     public void close() {
         try {
             ListenerChannel open = channel();
-            NettyThread.close(() -> {
+            OneShotNettyThread.close(() -> {
                 open.close();
                 open.eventLoopHolder().close();
             });

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class RejectHandler extends ChannelInboundHandlerAdapter {
 
-    private final ServerContext context;
+    private final ListenerContext context;
     private final Problem problem;
     private final Channel channel;
     private final RemotePeer peer;
@@ -23,7 +23,7 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
     private final long acceptedNanos;
     private boolean responseSent;
 
-    RejectHandler(ServerContext context, Problem problem, Channel channel, RemotePeer peer) {
+    RejectHandler(ListenerContext context, Problem problem, Channel channel, RemotePeer peer) {
         this.context = context;
         this.problem = problem;
         this.channel = channel;

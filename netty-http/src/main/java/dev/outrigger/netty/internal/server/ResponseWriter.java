@@ -27,7 +27,7 @@ final class ResponseWriter {
     private static final int LARGE_BODY_BYTES = 64 * 1024;
 
     private final HttpConnection connection;
-    private final ServerContext context;
+    private final ListenerContext context;
     private final Channel channel;
     private final RequestParser parser;
     private final SendBuffer sendBuffer;
@@ -42,7 +42,7 @@ final class ResponseWriter {
 
     ResponseWriter(
             HttpConnection connection,
-            ServerContext context,
+            ListenerContext context,
             Channel channel,
             RequestParser parser,
             SendBuffer sendBuffer,

@@ -65,7 +65,7 @@ public final class SidecarServer {
      */
     public static SidecarServer bind(
             List<ListenerConfig> listenerConfigs, ListenerChannel first, LongPredicate healthTick) {
-        return NettyThread.call(() -> bindAll(listenerConfigs, first, healthTick));
+        return OneShotNettyThread.call(() -> bindAll(listenerConfigs, first, healthTick));
     }
 
     private static SidecarServer bindAll(
@@ -172,7 +172,7 @@ public final class SidecarServer {
     public void close(Duration timeout) {
         drain();
         awaitBusyConnections(timeout);
-        NettyThread.close(this::closeAll);
+        OneShotNettyThread.close(this::closeAll);
     }
 
     private void closeAll() {

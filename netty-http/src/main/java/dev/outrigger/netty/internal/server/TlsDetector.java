@@ -26,10 +26,10 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
             Problem.badRequest("This port speaks TLS only. Use https:// in the URL.");
 
     private final TlsSource source;
-    private final ServerContext context;
+    private final ListenerContext context;
     private final RemotePeer peer;
 
-    TlsDetector(TlsSource source, ServerContext context, RemotePeer peer) {
+    TlsDetector(TlsSource source, ListenerContext context, RemotePeer peer) {
         this.source = source;
         this.context = context;
         this.peer = peer;

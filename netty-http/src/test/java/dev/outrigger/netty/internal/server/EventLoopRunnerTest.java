@@ -35,7 +35,7 @@ final class EventLoopRunnerTest {
 
     @ParameterizedTest
     @EnumSource
-    void clientsGetAnswersAfterAnErrorHasLeftTheEventLoop(EventTransport transport) {
+    void clientsGetAnswersAfterAnErrorHasLeftTheEventLoop(EventLoopTransport transport) {
         try (TestServer server = TestServer.withTransport(transport, TestServer.PING_ROUTE);
                 RawClient connected = server.connect()) {
             for (int i = 1; i <= 3; i++) {
@@ -52,7 +52,7 @@ final class EventLoopRunnerTest {
     /** Netty pauses after an error, and needs memory for the timer that ends the pause. */
     @ParameterizedTest
     @EnumSource
-    void aListenerThatHasStoppedToAcceptConnectionsContinues(EventTransport transport) {
+    void aListenerThatHasStoppedToAcceptConnectionsContinues(EventLoopTransport transport) {
         try (TestServer server = TestServer.withTransport(transport, TestServer.PING_ROUTE)) {
             server.listener().config().setAutoRead(false);
             assertThat(server.exchange(TestServer.LAST_PING)).endsWith("pong");
@@ -61,15 +61,15 @@ final class EventLoopRunnerTest {
 
     @Test
     void anErrorDoesNotCloseAListener() {
-        try (TestServer server = TestServer.withTransport(EventTransport.NIO)) {
-            EventTransport.NioListenerChannel listener = (EventTransport.NioListenerChannel) server.listener();
+        try (TestServer server = TestServer.withTransport(EventLoopTransport.NIO)) {
+            EventLoopTransport.NioListenerChannel listener = (EventLoopTransport.NioListenerChannel) server.listener();
             assertThat(listener.closeOnReadError(new OutOfMemoryError("test"))).isFalse();
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void aServerThatClosesAfterAnErrorLeavesNoThread(EventTransport transport) {
+    void aServerThatClosesAfterAnErrorLeavesNoThread(EventLoopTransport transport) {
         TestServer server = TestServer.withTransport(transport);
         throwOutOf(server.eventLoop());
         server.close();
@@ -78,7 +78,7 @@ final class EventLoopRunnerTest {
 
     @Test
     void whatAnErrorMayHaveEndedIsStartedAgain() {
-        EventLoopHolder holder = EventLoopHolder.owned(EventTransport.NIO);
+        EventLoopHolder holder = EventLoopHolder.owned(EventLoopTransport.NIO);
         EventLoop eventLoop = holder.eventLoop();
         AtomicInteger starts = new AtomicInteger();
         eventLoop.execute(new EventLoopRunner(eventLoop, () -> {

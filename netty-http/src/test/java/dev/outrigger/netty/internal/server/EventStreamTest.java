@@ -45,7 +45,7 @@ final class EventStreamTest {
     private final AtomicReference<EventFeed> served = new AtomicReference<>(feed);
     private final TestServer server;
 
-    EventStreamTest(EventTransport transport) {
+    EventStreamTest(EventLoopTransport transport) {
         server = TestServer.withTransport(
                 transport,
                 TestServer.PING_ROUTE,
@@ -57,8 +57,8 @@ final class EventStreamTest {
                                 CompletableFuture.completedFuture(Response.events(served.get())), () -> {})));
     }
 
-    static Stream<EventTransport> transports() {
-        return Stream.of(EventTransport.best(), EventTransport.NIO);
+    static Stream<EventLoopTransport> transports() {
+        return Stream.of(EventLoopTransport.best(), EventLoopTransport.NIO);
     }
 
     @AfterEach

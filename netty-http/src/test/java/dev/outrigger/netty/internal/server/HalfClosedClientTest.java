@@ -37,7 +37,7 @@ final class HalfClosedClientTest {
         }
     }
 
-    private void start(EventTransport transport) {
+    private void start(EventLoopTransport transport) {
         server = TestServer.withTransport(
                 transport,
                 TestServer.PING_ROUTE,
@@ -61,8 +61,8 @@ final class HalfClosedClientTest {
     }
 
     @ParameterizedTest
-    @EnumSource(EventTransport.class)
-    void eachOfItsRequestsIsAnswered(EventTransport transport) {
+    @EnumSource(EventLoopTransport.class)
+    void eachOfItsRequestsIsAnswered(EventLoopTransport transport) {
         start(transport);
         try (RawClient client = server.connect()) {
             client.send(get("/held") + get("/later") + get("/poll") + get("/large") + get("/stream") + get("/ping"))
@@ -83,7 +83,7 @@ final class HalfClosedClientTest {
     @Test
     @EnabledOnOs(OS.LINUX) // NIO notices a reset only when it writes.
     void aResetBehindItsEndIsADisconnect() {
-        start(EventTransport.best());
+        start(EventLoopTransport.best());
         try (RawClient client = server.connect()) {
             client.send(get("/later")).endOutput();
             await().until(() -> handled.get() == 1);
@@ -96,7 +96,7 @@ final class HalfClosedClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "GET /ping HT", "POST /ping HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\n\r\nhe"})
     void anIncompleteRequestEndsTheConnection(String request) {
-        start(EventTransport.best());
+        start(EventLoopTransport.best());
         try (RawClient client = server.connect()) {
             client.send(request).endOutput();
             assertThat(client.readToEnd()).doesNotStartWith("HTTP/1.1 200");

@@ -13,7 +13,7 @@ final class MixedNettyTest {
     @Tag("newest")
     @Test
     void nioIsUsedIfTheEpollClassesAreForAnotherNetty() throws ReflectiveOperationException {
-        Class<?> transport = new Netty41Loader().loadClass(EventTransport.class.getName());
+        Class<?> transport = new Netty41Loader().loadClass(EventLoopTransport.class.getName());
         assertThat(transport.getMethod("best").invoke(null)).hasToString("NIO");
     }
 
@@ -25,7 +25,8 @@ final class MixedNettyTest {
             if (name.equals("io.netty.channel.MultiThreadIoEventLoopGroup")) {
                 throw new ClassNotFoundException(name);
             }
-            boolean again = name.startsWith(EventTransport.class.getName()) || name.endsWith(".EpollEventLoopGroup");
+            boolean again =
+                    name.startsWith(EventLoopTransport.class.getName()) || name.endsWith(".EpollEventLoopGroup");
             return again && findLoadedClass(name) == null ? define(name) : super.loadClass(name, resolve);
         }
 

@@ -78,12 +78,12 @@ public final class TestServer implements AutoCloseable {
 
     private TestServer(
             InetSocketAddress address,
-            EventTransport transport,
+            EventLoopTransport transport,
             AccessControl accessControl,
             Optional<TlsSource> tls,
             int maxConnections,
             List<Route> routes) {
-        if (transport == EventTransport.EPOLL) {
+        if (transport == EventLoopTransport.EPOLL) {
             Systems.assumeLinux("epoll");
         }
         RequestMetrics metrics = new RequestMetrics(
@@ -92,7 +92,7 @@ public final class TestServer implements AutoCloseable {
         this.clients = new ClientTable(RequestRecorder.templates(table));
         EndpointTable endpointTable = new EndpointTable(table, metrics, new AuthPolicy(Set.of(), false));
         this.connections = new ConnectionRegistry(maxConnections);
-        ServerContext context = new ServerContext(
+        ListenerContext context = new ListenerContext(
                 HttpLimits.DEFAULT,
                 connections,
                 new AuditBacklog(maxConnections),
@@ -111,24 +111,24 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static TestServer withRoutes(Route... routes) {
-        return withTransport(EventTransport.best(), routes);
+        return withTransport(EventLoopTransport.best(), routes);
     }
 
-    static TestServer withTransport(EventTransport transport, Route... routes) {
+    static TestServer withTransport(EventLoopTransport transport, Route... routes) {
         return new TestServer(ANY_PORT, transport, ALLOW_ALL, Optional.empty(), MAX_CONNECTIONS, List.of(routes));
     }
 
-    static TestServer withAddress(InetSocketAddress address, EventTransport transport) {
+    static TestServer withAddress(InetSocketAddress address, EventLoopTransport transport) {
         return new TestServer(address, transport, ALLOW_ALL, Optional.empty(), MAX_CONNECTIONS, List.of());
     }
 
     static TestServer withMaxConnections(int max, Route... routes) {
-        return new TestServer(ANY_PORT, EventTransport.best(), ALLOW_ALL, Optional.empty(), max, List.of(routes));
+        return new TestServer(ANY_PORT, EventLoopTransport.best(), ALLOW_ALL, Optional.empty(), max, List.of(routes));
     }
 
     static TestServer withMaxConnections(int max, Authenticator authenticator, Route... routes) {
         AccessControl access = new AccessControl(AddressFilter.NONE, Optional.of(authenticator), Set.of(), "test");
-        return new TestServer(ANY_PORT, EventTransport.best(), access, Optional.empty(), max, List.of(routes));
+        return new TestServer(ANY_PORT, EventLoopTransport.best(), access, Optional.empty(), max, List.of(routes));
     }
 
     static TestServer withAuthenticator(Authenticator authenticator, Route... routes) {
@@ -138,11 +138,11 @@ public final class TestServer implements AutoCloseable {
 
     public static TestServer withAccessControl(AccessControl accessControl, Route... routes) {
         return new TestServer(
-                ANY_PORT, EventTransport.best(), accessControl, Optional.empty(), MAX_CONNECTIONS, List.of(routes));
+                ANY_PORT, EventLoopTransport.best(), accessControl, Optional.empty(), MAX_CONNECTIONS, List.of(routes));
     }
 
     public static TestServer withTls(
-            AccessControl accessControl, TlsSource tls, EventTransport transport, Route... routes) {
+            AccessControl accessControl, TlsSource tls, EventLoopTransport transport, Route... routes) {
         return new TestServer(ANY_PORT, transport, accessControl, Optional.of(tls), MAX_CONNECTIONS, List.of(routes));
     }
 

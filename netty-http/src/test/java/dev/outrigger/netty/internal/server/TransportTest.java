@@ -27,11 +27,11 @@ final class TransportTest {
     private final AtomicReference<RecordingBodyStream> body = new AtomicReference<>(RecordingBodyStream.of("piece"));
     private final AtomicInteger disconnected = new AtomicInteger();
 
-    static Stream<EventTransport> transports() {
-        return Stream.of(EventTransport.best(), EventTransport.NIO);
+    static Stream<EventLoopTransport> transports() {
+        return Stream.of(EventLoopTransport.best(), EventLoopTransport.NIO);
     }
 
-    private TestServer server(EventTransport transport) {
+    private TestServer server(EventLoopTransport transport) {
         Route[] samples = RequestSamples.routes();
         Route[] routes = Stream.concat(
                         Stream.of(samples),
@@ -47,7 +47,7 @@ final class TransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void everySampleIsAnsweredInOneByteSegmentsToo(EventTransport transport) {
+    void everySampleIsAnsweredInOneByteSegmentsToo(EventLoopTransport transport) {
         try (TestServer server = server(transport)) {
             RequestSamples.all()
                     .filter(request -> request.bytes().length() < 300)
@@ -72,7 +72,7 @@ final class TransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void smallLargeAndStreamedResponsesArrive(EventTransport transport) {
+    void smallLargeAndStreamedResponsesArrive(EventLoopTransport transport) {
         try (TestServer server = server(transport)) {
             assertThat(server.exchange("GET /ping" + LAST)).isEqualTo(ExpectedResponses.LAST_PONG);
             assertThat(server.exchange("GET /large" + LAST)
@@ -84,7 +84,7 @@ final class TransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void aFailedResponseIsReset(EventTransport transport) {
+    void aFailedResponseIsReset(EventLoopTransport transport) {
         body.set(RecordingBodyStream.failingAfter(1, new IOException()));
         try (TestServer server = server(transport);
                 RawClient client = server.connect()) {
@@ -95,7 +95,7 @@ final class TransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void aResponseThatIsNotReadIsReset(EventTransport transport) {
+    void aResponseThatIsNotReadIsReset(EventLoopTransport transport) {
         body.set(RecordingBodyStream.endless(16 * 1024));
         try (TestServer server = server(transport);
                 RawClient client = server.connect(8 * 1024)) {
@@ -109,7 +109,7 @@ final class TransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void aDisconnectIsNoticed(EventTransport transport) {
+    void aDisconnectIsNoticed(EventLoopTransport transport) {
         try (TestServer server = server(transport);
                 RawClient client = server.connect()) {
             client.send("GET /later" + LAST);
@@ -121,7 +121,7 @@ final class TransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void silenceAndErrorsEndTheConnection(EventTransport transport) {
+    void silenceAndErrorsEndTheConnection(EventLoopTransport transport) {
         try (TestServer server = server(transport);
                 RawClient silent = server.connect();
                 RawClient slow = server.connect().send("GET")) {
@@ -135,7 +135,7 @@ final class TransportTest {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void anAddressInUseIsNamed(EventTransport transport) {
+    void anAddressInUseIsNamed(EventLoopTransport transport) {
         try (TestServer server = server(transport)) {
             assertThatThrownBy(() -> TestServer.withAddress(server.address(), transport))
                     .isInstanceOf(SidecarStartException.class)

@@ -52,7 +52,7 @@ public final class CalendarSchedule implements Schedule {
 
     @Override
     public long runsIn(Duration duration) {
-        return PlannedTimeCounter.maxIn(duration, cron);
+        return PeakRunCounter.maxIn(duration, cron);
     }
 
     @Override

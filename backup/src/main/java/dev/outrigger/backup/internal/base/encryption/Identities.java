@@ -27,7 +27,7 @@ public final class Identities {
      * @throws IllegalArgumentException if it has no X25519 key, or a line that is neither a key nor a comment
      */
     public static Identities parse(String text) {
-        return parse(List.of(new KeyText("the private key", text)));
+        return parse(List.of(new KeyFileText("the private key", text)));
     }
 
     /**
@@ -35,7 +35,7 @@ public final class Identities {
      *
      * @throws dev.outrigger.file.UnusableFileException if a file is empty or has a line that is no key, or all keys are skipped
      */
-    public static Identities parse(List<KeyText> texts) {
+    public static Identities parse(List<KeyFileText> texts) {
         return IdentityParser.parse(texts);
     }
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.base.encryption;
 
-import dev.outrigger.backup.internal.base.encryption.KeyText.Line;
+import dev.outrigger.backup.internal.base.encryption.KeyFileText.Line;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,14 +22,14 @@ final class IdentityParser {
 
     private IdentityParser() {}
 
-    static Identities parse(List<KeyText> texts) {
+    static Identities parse(List<KeyFileText> texts) {
         Map<String, String> byRecipient = new HashMap<>();
         List<String> notes = new ArrayList<>();
-        for (KeyText text : texts) {
+        for (KeyFileText text : texts) {
             text.noteOn(addKeys(text, byRecipient)).ifPresent(notes::add);
         }
         if (byRecipient.isEmpty() && !texts.isEmpty()) {
-            KeyText first = texts.get(0);
+            KeyFileText first = texts.get(0);
             throw first.refusal(
                     first.lines().get(0), "a key of SSH, of a plugin or of another type than X25519", REMEDY);
         }
@@ -37,7 +37,7 @@ final class IdentityParser {
     }
 
     /** Adds the keys of a text to the map, and returns the lines that were skipped. */
-    private static List<Line> addKeys(KeyText text, Map<String, String> byRecipient) {
+    private static List<Line> addKeys(KeyFileText text, Map<String, String> byRecipient) {
         Iterator<Line> lines = text.lines().iterator();
         if (!lines.hasNext()) {
             throw text.refusal("it has no key, since it is empty or has only comments", REMEDY);

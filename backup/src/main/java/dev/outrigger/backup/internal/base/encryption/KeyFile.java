@@ -66,8 +66,8 @@ public final class KeyFile {
             return bytes.clone();
         }
 
-        public KeyText text() {
-            return KeyText.decode(subject, bytes);
+        public KeyFileText text() {
+            return KeyFileText.decode(subject, bytes);
         }
     }
 

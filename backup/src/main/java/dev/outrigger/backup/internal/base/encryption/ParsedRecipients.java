@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.base.encryption;
 
-import dev.outrigger.backup.internal.base.encryption.KeyText.Line;
+import dev.outrigger.backup.internal.base.encryption.KeyFileText.Line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +31,7 @@ public record ParsedRecipients(Recipients usable, List<String> notes) {
     public static ParsedRecipients parse(String... texts) {
         return parse(
                 (texts.length == 0 ? Stream.of("") : Stream.of(texts))
-                        .map(text -> new KeyText("a recipient", text))
+                        .map(text -> new KeyFileText("a recipient", text))
                         .toList(),
                 Recipients.KEY.asMatchPredicate());
     }
@@ -41,14 +41,14 @@ public record ParsedRecipients(Recipients usable, List<String> notes) {
      *
      * @throws IllegalArgumentException if a key is malformed, or a text has no X25519 key
      */
-    public static ParsedRecipients parse(List<KeyText> texts) {
+    public static ParsedRecipients parse(List<KeyFileText> texts) {
         return parse(texts, Recipients.KEY.asMatchPredicate().and(Bech32::isValid));
     }
 
-    private static ParsedRecipients parse(List<KeyText> texts, Predicate<String> isUsable) {
+    private static ParsedRecipients parse(List<KeyFileText> texts, Predicate<String> isUsable) {
         List<String> keys = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        for (KeyText text : texts) {
+        for (KeyFileText text : texts) {
             List<Line> skipped = new ArrayList<>();
             List<String> own = keysOf(text, isUsable, skipped);
             // An empty variable must not silently drop a recipient. With no recipient, backups would be unencrypted.
@@ -67,7 +67,7 @@ public record ParsedRecipients(Recipients usable, List<String> notes) {
         return new ParsedRecipients(new Recipients(keys), List.copyOf(notes));
     }
 
-    private static List<String> keysOf(KeyText text, Predicate<String> isUsable, List<Line> skipped) {
+    private static List<String> keysOf(KeyFileText text, Predicate<String> isUsable, List<Line> skipped) {
         List<String> keys = new ArrayList<>();
         for (Line line : text.lines()) {
             String content = line.text().toLowerCase(Locale.ROOT).replaceFirst("^public key: *", "");

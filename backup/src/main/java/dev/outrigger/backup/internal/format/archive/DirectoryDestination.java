@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.backup.internal.base.disk.DiskSync;
+import dev.outrigger.backup.internal.base.disk.ParallelFileSync;
 import dev.outrigger.backup.internal.base.disk.SyncingOutputStream;
 import dev.outrigger.backup.internal.host.RestorePathMapper;
 import dev.outrigger.file.internal.FileFailures;
@@ -36,7 +36,7 @@ final class DirectoryDestination extends ArchiveDestination {
     private static final String ROOT = "";
 
     private final Path root;
-    private final DiskSync diskSync;
+    private final ParallelFileSync diskSync;
 
     // Names instead of paths: there can be many, and a path needs several times the memory.
     private final Set<String> directories = new HashSet<>();
@@ -47,7 +47,7 @@ final class DirectoryDestination extends ArchiveDestination {
 
     DirectoryDestination(Path root) {
         this.root = root;
-        this.diskSync = new DiskSync(root);
+        this.diskSync = new ParallelFileSync(root);
     }
 
     @Override

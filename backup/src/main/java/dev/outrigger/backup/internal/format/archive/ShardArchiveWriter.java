@@ -134,7 +134,7 @@ public final class ShardArchiveWriter {
 
     private ArchiveSummary writeSorted(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
             throws IOException, InterruptedException {
-        ShardFileReader reading = new ShardFileReader(transferControl, longest(files));
+        SnapshotFileReader reading = new SnapshotFileReader(transferControl, longest(files));
         Iterator<ShardFile> rest = files.iterator();
         ArchiveOutput archive = new ArchiveOutput(sink);
         List<ShardFile> group = nextGroup(rest);
@@ -184,7 +184,7 @@ public final class ShardArchiveWriter {
 
     /** Writes the files of a group, and returns their checksums. */
     private Checksums writeFiles(
-            ArchiveOutput archive, ShardFileReader reading, List<ShardFile> group, FileSkipping skipping)
+            ArchiveOutput archive, SnapshotFileReader reading, List<ShardFile> group, FileSkipping skipping)
             throws IOException, InterruptedException {
         Checksums checksums = new Checksums(group.size());
         for (int i = 0; i < group.size(); i++) {
@@ -194,7 +194,7 @@ public final class ShardArchiveWriter {
     }
 
     /** Writes a file, and returns its checksum. */
-    private int writeFile(ArchiveOutput archive, ShardFileReader reading, ShardFile file, FileSkipping skipping)
+    private int writeFile(ArchiveOutput archive, SnapshotFileReader reading, ShardFile file, FileSkipping skipping)
             throws IOException, InterruptedException {
         archive.beginFile(file.path(), file.bytes());
         OptionalInt skipped = skipping.trySkip(file);

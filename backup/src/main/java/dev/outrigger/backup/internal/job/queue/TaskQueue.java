@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.job.queue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException.Reason;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.concurrent.RepeatingThread;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
@@ -59,7 +59,7 @@ public final class TaskQueue implements AutoCloseable {
 
     private final TaskIndex index;
     private final TaskEventLogs eventLogs = new TaskEventLogs();
-    private final Pauses pauses = new Pauses();
+    private final JobPauses pauses = new JobPauses();
     private final TaskTypes types;
     private final TaskWorkers workers;
     private final RepeatingThread timer =
@@ -108,7 +108,7 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /** Returns where the tasks record that they pause the host. */
-    public Pauses pauses() {
+    public JobPauses pauses() {
         return pauses;
     }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.store.StoreErrorFormat;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
@@ -35,7 +35,7 @@ final class TaskRunner {
     private static final int LOGGED_WAITS = 12;
 
     private final Backoff backoff;
-    private final Pauses pauses;
+    private final JobPauses pauses;
 
     /** Computes the next version of a task at the end of an attempt. */
     @FunctionalInterface
@@ -44,7 +44,7 @@ final class TaskRunner {
         Task apply(Task task, Instant now);
     }
 
-    TaskRunner(Backoff backoff, Pauses pauses) {
+    TaskRunner(Backoff backoff, JobPauses pauses) {
         this.backoff = backoff;
         this.pauses = pauses;
     }
@@ -52,7 +52,7 @@ final class TaskRunner {
     /** Runs a handler for one attempt. */
     Outcome run(TaskHandler handler, TaskAttempt attempt) {
         try {
-            Pauses.Job job = new Pauses.Job(
+            JobPauses.Job job = new JobPauses.Job(
                     attempt.task().type() + " job", attempt.task().id().value());
             TaskResult result = requireNonNull(
                     new HostPauseRecorder(pauses, job).runJob(() -> runWatched(handler, attempt)), "result");

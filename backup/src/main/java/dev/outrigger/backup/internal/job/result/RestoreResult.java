@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job.result;
 
 import dev.outrigger.backup.internal.operation.create.BackupReference;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskResult;
 import java.util.List;
@@ -33,11 +33,11 @@ public record RestoreResult(TaskId job, TableResults tables, Optional<BackupRefe
         });
     }
 
-    /** Returns the first error of a table as a sentence. This is the only decoder of {@link RestoredTable#CANCELED}. */
+    /** Returns the first error of a table as a sentence. This is the only decoder of {@link TableRestoreOutcome#CANCELED}. */
     public Optional<String> firstError() {
         return tables.listed().stream()
                 .flatMap(table -> table.error().stream())
                 .findFirst()
-                .map(error -> error.equals(RestoredTable.CANCELED) ? "The restore was canceled" : error);
+                .map(error -> error.equals(TableRestoreOutcome.CANCELED) ? "The restore was canceled" : error);
     }
 }

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job.result;
 
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.operation.restore.RestorePreview;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
@@ -39,7 +39,7 @@ public record TableResults(List<Table> listed, String status, int omitted) {
         }
     }
 
-    public static TableResults ofRestore(List<RestoredTable> tables, String status) {
+    public static TableResults ofRestore(List<TableRestoreOutcome> tables, String status) {
         return of(tables, status, table -> new Table(table.name(), table.status(), table.error()));
     }
 

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.StoredBackupRequest;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
@@ -100,7 +100,7 @@ public class BackupScheduler implements TaskHandler {
         return switch (task.type()) {
             case BackupTask.TYPE -> hasMade(BackupRequest.decode(task.payload()).id());
             case VerifyTask.TYPE_OF_ALL, TestRestoreTask.TYPE ->
-                StoredBackupRequest.decode(task.payload()).backup().isEmpty();
+                StoredBackupTaskPayload.decode(task.payload()).backup().isEmpty();
             default -> false;
         };
     }
@@ -300,7 +300,7 @@ public class BackupScheduler implements TaskHandler {
         if (job.type().equals(BackupTask.TYPE)) {
             return isOfAllTables(job, location);
         }
-        StoredBackupRequest request = StoredBackupRequest.decode(job.payload());
+        StoredBackupTaskPayload request = StoredBackupTaskPayload.decode(job.payload());
         return request.location().equals(location)
                 && !request.dryRun()
                 && ((request.backup().isEmpty() && request.selection().isEmpty())
@@ -313,7 +313,7 @@ public class BackupScheduler implements TaskHandler {
     }
 
     private void submitOnce(String type, Location location) {
-        String request = new StoredBackupRequest.All(location, false).encode();
+        String request = new StoredBackupTaskPayload.All(location, false).encode();
         if (!isActive(type, task -> task.payload().equals(request))) {
             queue.enqueue(TaskRequest.of(type, request));
         }

@@ -85,7 +85,7 @@ public final class JobDeadlines {
             return Optional.empty();
         }
         String ofCluster = cluster.map(members -> members.describe(job)).orElse("");
-        return Optional.of(new ScheduledRuns(job, timing, jobs.get()).describe(run, ofCluster));
+        return Optional.of(new ScheduledRunFinder(job, timing, jobs.get()).describe(run, ofCluster));
     }
 
     /** Returns the time before which failures of this node do not count, since any member of its cluster may have made up for them. */
@@ -128,7 +128,9 @@ public final class JobDeadlines {
         List<Task> uncounted =
                 all.stream().filter(task -> !counted.contains(task)).toList();
         timings.forEach((job, timing) -> update(
-                new ScheduledRuns(job, timing, all), new ScheduledRuns(job, timing, uncounted).lastSuccess(now), now));
+                new ScheduledRunFinder(job, timing, all),
+                new ScheduledRunFinder(job, timing, uncounted).lastSuccess(now),
+                now));
         counted = all.stream()
                 .filter(task ->
                         task.state() == TaskState.COMPLETED && !task.updatedAt().isAfter(now))
@@ -136,7 +138,7 @@ public final class JobDeadlines {
         return Map.copyOf(outstanding);
     }
 
-    private void update(ScheduledRuns runs, Instant success, Instant now) {
+    private void update(ScheduledRunFinder runs, Instant success, Instant now) {
         String schedule = runs.timing().signature();
         OutstandingRun run = outstanding.get(runs.job().encode());
         if (run == null && activeSince.isEmpty()) {

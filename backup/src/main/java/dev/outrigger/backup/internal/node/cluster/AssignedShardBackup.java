@@ -6,8 +6,8 @@ import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupStatistic;
-import dev.outrigger.backup.internal.operation.create.ListedShard;
 import dev.outrigger.backup.internal.operation.create.ShardBackup;
+import dev.outrigger.backup.internal.operation.create.ShardWithFiles;
 import dev.outrigger.backup.internal.operation.create.ShardWorkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -117,7 +117,7 @@ public final class AssignedShardBackup {
     }
 
     private ShardBackupResult write(TableSnapshot snapshot, Instant takenAt, LongConsumer listed) throws Exception {
-        List<ShardSnapshot> led = ListedShard.sorted(
+        List<ShardSnapshot> led = ShardWithFiles.sorted(
                 request.table(),
                 snapshot.shards().stream()
                         .filter(shard ->
@@ -140,15 +140,15 @@ public final class AssignedShardBackup {
             Optional<WrittenShard> kept = earlier.find(shard.description(), repository, series, control);
             kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
         }
-        List<ListedShard> missing = ListedShard.list(shards, context.parallelShards());
-        long all = missing.stream().mapToLong(ListedShard::bytes).sum()
+        List<ShardWithFiles> missing = ShardWithFiles.list(shards, context.parallelShards());
+        long all = missing.stream().mapToLong(ShardWithFiles::bytes).sum()
                 + written.values().stream()
                         .mapToLong(shard -> shard.entry().rawBytes())
                         .sum();
         listed.accept(all);
         control.total(all, led.size());
         control.phase("table " + request.table(), all, led.size());
-        control.remaining(missing.stream().mapToLong(ListedShard::bytes).sum(), missing.size());
+        control.remaining(missing.stream().mapToLong(ShardWithFiles::bytes).sum(), missing.size());
         try (ShardWorkers workers = new ShardWorkers(context, repository, control)) {
             ShardBackup backup = new ShardBackup(
                     workers, request.table(), request.backup(), request.createdAt(), series, listener(takenAt));

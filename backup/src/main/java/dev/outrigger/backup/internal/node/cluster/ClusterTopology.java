@@ -54,7 +54,7 @@ public final class ClusterTopology implements Topology {
     private final ReconcilerThread reconcilerThread;
     private final RepeatingThread latestSharing;
 
-    private ClusterTopology(Membership cluster, JobServices services, LatestBackupOutcomes latest) {
+    private ClusterTopology(ClusterContext cluster, JobServices services, LatestBackupOutcomes latest) {
         this.services = services;
         this.placement = cluster.placement();
         this.pollInterval = cluster.pollInterval();
@@ -78,7 +78,7 @@ public final class ClusterTopology implements Topology {
         this.latestSharing = latest.sharing(services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING));
     }
 
-    public record Factory(Membership cluster) implements Topology.Factory {
+    public record Factory(ClusterContext cluster) implements Topology.Factory {
 
         /** One task at a time writes shards for coordinators, and one tests their restore. */
         @Override

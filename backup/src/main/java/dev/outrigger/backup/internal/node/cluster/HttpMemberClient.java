@@ -61,7 +61,7 @@ public final class HttpMemberClient implements MemberClient {
     private static final String SAME_VERSION = "Check that all members run the same version, and repeat the request.";
 
     private final ShardPlacement placement;
-    private final Membership cluster;
+    private final ClusterContext cluster;
     private final TaskQueue queue;
     private final ShardBackupHandler shardHandler;
     private final Supplier<LibraryNames> ownNames;
@@ -70,7 +70,7 @@ public final class HttpMemberClient implements MemberClient {
     private volatile String adminPrefix = "/api/v1";
 
     HttpMemberClient(
-            Membership cluster, TaskQueue queue, ShardBackupHandler shardHandler, Supplier<LibraryNames> ownNames) {
+            ClusterContext cluster, TaskQueue queue, ShardBackupHandler shardHandler, Supplier<LibraryNames> ownNames) {
         this.cluster = cluster;
         this.placement = cluster.placement();
         this.queue = queue;

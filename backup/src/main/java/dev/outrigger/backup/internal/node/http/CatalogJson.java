@@ -41,7 +41,7 @@ final class CatalogJson {
      * Returns the backups of several locations: {@code {backups, truncated, next:null, locations:[{location, error}], next_backup_at, writer,
      * restored_at, replacement, latest_failure, …}}.
      */
-    static byte[] overview(BackupOverview.Result result, Optional<EndedBackup> failure) {
+    static byte[] overview(AllLocationsListing.Result result, Optional<EndedBackup> failure) {
         return JsonWriter.object(json -> {
             json.objects("backups", result.backups(), (fields, found) -> write(fields, found.entry(), found.page()))
                     .field("truncated", result.truncated())

@@ -211,13 +211,13 @@ public final class CatalogRoutes {
             .responses(202, "A job runs the cleanup.", Response.JSON, CLEANUP_JOB);
 
     private final StoredBackupService storedBackups;
-    private final BackupOverview overview;
+    private final AllLocationsListing overview;
     private final LatestBackupOutcomes latest;
     private final JobResponse jobResponse;
 
     private CatalogRoutes(
             StoredBackupService storedBackups,
-            BackupOverview overview,
+            AllLocationsListing overview,
             LatestBackupOutcomes latest,
             JobResponse jobResponse) {
         this.storedBackups = storedBackups;
@@ -228,7 +228,7 @@ public final class CatalogRoutes {
 
     public static List<Route> of(
             StoredBackupService storedBackups,
-            BackupOverview overview,
+            AllLocationsListing overview,
             LatestBackupOutcomes latest,
             JobResponse jobResponse,
             SidecarContext sidecar) {

@@ -80,20 +80,23 @@ public final class JobRoutes {
         return List.of(
                 Route.get(prefix + "/jobs")
                         .summary("The background jobs, newest first")
-                        .describedBy(JobOperations.LIST)
+                        .describedBy(JobRoutesOpenApi.LIST)
                         .handledBy(routes::list),
-                Route.get(one).summary("One job").describedBy(JobOperations.GET).handledBy(routes::get),
+                Route.get(one)
+                        .summary("One job")
+                        .describedBy(JobRoutesOpenApi.GET)
+                        .handledBy(routes::get),
                 Route.get(one + "/events")
                         .summary("The events of a job, as a stream")
-                        .describedBy(JobOperations.EVENTS)
+                        .describedBy(JobRoutesOpenApi.EVENTS)
                         .handledBy(routes::events),
                 Route.writing(Method.POST, one + "/cancel")
                         .summary("Cancels a job")
-                        .describedBy(JobOperations.CANCEL)
+                        .describedBy(JobRoutesOpenApi.CANCEL)
                         .handledBy(routes.changeHandler(queue::cancel)),
                 Route.writing(Method.POST, one + "/retry")
                         .summary("Retries a failed or canceled job")
-                        .describedBy(JobOperations.RETRY)
+                        .describedBy(JobRoutesOpenApi.RETRY)
                         .handledBy(routes.unlessDraining(routes.changeHandler(queue::retry))));
     }
 

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.base.encryption.Identities;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.node.http.BackupOverview.Listing;
+import dev.outrigger.backup.internal.node.http.AllLocationsListing.Listing;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.Repositories;

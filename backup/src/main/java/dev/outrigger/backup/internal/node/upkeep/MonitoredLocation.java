@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.StoredBackupRequest;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -32,7 +32,7 @@ final class MonitoredLocation {
 
     private final Location location;
     private final JobServices services;
-    private final LostTables lostTables;
+    private final AllTablesLostDetector lostTables;
     private final BackgroundCall<Optional<List<UpkeepProblem>>> call =
             new BackgroundCall<>("outrigger-backup-upkeep", Optional.empty());
 
@@ -42,7 +42,7 @@ final class MonitoredLocation {
     private long dueAt;
     private long readAllAt;
 
-    MonitoredLocation(Location location, JobServices services, LostTables lostTables) {
+    MonitoredLocation(Location location, JobServices services, AllTablesLostDetector lostTables) {
         this.location = location;
         this.services = services;
         this.lostTables = lostTables;
@@ -79,7 +79,9 @@ final class MonitoredLocation {
         return services.queue()
                 .tasks(CleanupTask.TYPE)
                 .anyMatch(job -> job.state() == TaskState.RUNNING
-                        && StoredBackupRequest.decode(job.payload()).location().equals(location));
+                        && StoredBackupTaskPayload.decode(job.payload())
+                                .location()
+                                .equals(location));
     }
 
     private Optional<List<UpkeepProblem>> scan() {

@@ -45,7 +45,7 @@ public final class UpkeepCheck implements HealthCheck {
     private final List<MonitoredLocation> locations;
     private final List<RecurringJob> unlessPaused;
     private final BooleanSupplier started;
-    private final LostTables lostTables;
+    private final AllTablesLostDetector lostTables;
     private final StoredBackupService storedBackups;
     private final JobDeadlines deadlines;
     private final HangingJobs hanging = new HangingJobs();
@@ -66,7 +66,7 @@ public final class UpkeepCheck implements HealthCheck {
         this.services = services;
         this.storedBackups = storedBackups;
         this.deadlines = deadlines;
-        this.lostTables = new LostTables(() -> writer.tables(services.backup()));
+        this.lostTables = new AllTablesLostDetector(() -> writer.tables(services.backup()));
         List<Location> ofPolicies = services.policies().locations();
         this.locations = (ofPolicies.isEmpty() ? roots : ofPolicies)
                 .stream()

@@ -22,9 +22,9 @@ public record AttemptContext(
         BackupRequest request,
         BackupRepository repository,
         BackupLock lock,
-        BackupJobState snapshots,
+        CrossAttemptState snapshots,
         BaseCache baseCache,
-        BackupSize size,
+        BackupSizeReporter size,
         JobControl control) {
 
     private static final Log LOG = Log.of("outrigger.backup");

@@ -15,7 +15,7 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
-import dev.outrigger.backup.internal.repository.ParallelResult;
+import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -70,7 +70,7 @@ public final class BackupAttempt {
     private final String attemptId;
 
     /** Set when the attempt begins. */
-    private BackupJobState snapshots = new BackupJobState();
+    private CrossAttemptState snapshots = new CrossAttemptState();
 
     private Optional<ClearTextGuard> guard = Optional.empty();
     private Optional<LineageStamp> stamp = Optional.empty();
@@ -118,9 +118,9 @@ public final class BackupAttempt {
         fence = newFence;
     }
 
-    /** Writes the backup as {@link #run(BackupJobState)} does, and keeps no snapshot for another attempt. */
+    /** Writes the backup as {@link #run(CrossAttemptState)} does, and keeps no snapshot for another attempt. */
     public BackupOutcome run() throws IOException, BackupConflictException {
-        try (BackupJobState own = new BackupJobState()) {
+        try (CrossAttemptState own = new CrossAttemptState()) {
             return run(own);
         }
     }
@@ -137,7 +137,7 @@ public final class BackupAttempt {
      *     next attempt
      * @throws IllegalStateException if the manifest would be too large; the files are removed
      */
-    public BackupOutcome run(BackupJobState kept) throws IOException, BackupConflictException {
+    public BackupOutcome run(CrossAttemptState kept) throws IOException, BackupConflictException {
         snapshots = kept;
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
@@ -157,13 +157,13 @@ public final class BackupAttempt {
         try (BaseCache bases = new BaseCache(false)) {
             repository.index().add(context.writer(), lock.sequence(), request.id());
             AttemptContext attempt = new AttemptContext(
-                    context, request, repository, lock, snapshots, bases, new BackupSize(control), control);
+                    context, request, repository, lock, snapshots, bases, new BackupSizeReporter(control), control);
             IncrementalBackupSteps series = new IncrementalBackupSteps(attempt, index, isOfUnknownJob);
             PreCommitFileCheck check = new PreCommitFileCheck(attempt);
             List<ManifestTable> tables;
             do { // Repeats only in a new series, which has no backup that could be damaged.
                 series.join();
-                tables = new BackupTables(writer, attempt).write();
+                tables = new TableWriteLoop(writer, attempt).write();
             } while (!check.passes(tables));
             if (tables.stream().noneMatch(table -> table.status() == TableStatus.COMPLETED)) {
                 abort();
@@ -234,9 +234,9 @@ public final class BackupAttempt {
             return repository.index().entries(context.writer());
         }
         List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
-        ParallelResult<List<WriterIndexEntry>> index =
-                new ParallelResult<>(() -> repository.index().entries(context.writer()));
-        ParallelResult<Optional<LockRecord>> lock = new ParallelResult<>(this::ownLock);
+        ParallelStep<List<WriterIndexEntry>> index =
+                new ParallelStep<>(() -> repository.index().entries(context.writer()));
+        ParallelStep<Optional<LockRecord>> lock = new ParallelStep<>(this::ownLock);
         repository.requests().all(index, lock);
         Optional<String> refusal = guard.get().refusal(request, repository, members, index.get(), lock.get());
         if (refusal.isPresent()) {

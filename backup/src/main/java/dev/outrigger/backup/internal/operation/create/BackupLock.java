@@ -47,7 +47,7 @@ final class BackupLock {
     private final JobControl control;
 
     private final LockWriteSchedule schedule;
-    private final ReservedNames reserved;
+    private final UnusedLockEntries reserved;
     private final boolean isNew;
 
     /** The tables that are still to be written, with their shards as far as these are known. */
@@ -79,7 +79,7 @@ final class BackupLock {
             BackupContext context,
             JobControl control,
             BackupId id,
-            BackupJobState kept,
+            CrossAttemptState kept,
             LockRecord lockRecord,
             boolean isNew) {
         this.repository = repository;
@@ -102,7 +102,7 @@ final class BackupLock {
             BackupContext context,
             JobControl control,
             BackupId id,
-            BackupJobState kept,
+            CrossAttemptState kept,
             LockRecord fresh)
             throws IOException, BackupConflictException {
         boolean isNew = repository.locks().create(id, fresh);

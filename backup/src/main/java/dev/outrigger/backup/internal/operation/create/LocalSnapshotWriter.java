@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
-import dev.outrigger.backup.internal.operation.create.BackupJobState.OpenTable;
+import dev.outrigger.backup.internal.operation.create.CrossAttemptState.OpenTable;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
     private final AttemptContext attempt;
     private final ShardWorkers workers;
     private final OpenTable open;
-    private final List<ListedShard> missing;
+    private final List<ShardWithFiles> missing;
     private final TableBackup backup;
     private final ShardBackup shards;
     private final Subtask<BackupFile> metadata;
@@ -31,12 +31,12 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
     private volatile boolean isMetadataFirst;
 
     LocalSnapshotWriter(AttemptContext attempt, ShardWorkers workers, OpenTable open) throws IOException {
-        ListedTable files = open.files();
+        TableWithFiles files = open.files();
         BackupRequest request = attempt.request();
         byte[] document = new TableMetadata(
                         files.name(),
                         files.description(),
-                        files.shards().stream().map(ListedShard::description).toList())
+                        files.shards().stream().map(ShardWithFiles::description).toList())
                 .encode();
         this.attempt = attempt;
         this.workers = workers;
@@ -54,8 +54,8 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
 
     /** Returns or throws only when no request of the table is open, so that the caller can remove its files. */
     ManifestTable write() throws Exception {
-        LockedTable entry =
-                backup.lockNamesOrMetadata(missing.stream().map(ListedShard::id).toList());
+        LockedTable entry = backup.lockNamesOrMetadata(
+                missing.stream().map(ShardWithFiles::id).toList());
         isMetadataFirst = entry.shards().isEmpty();
         if (workers.overlaps()) {
             metadata.start(workers.pieces.requests());

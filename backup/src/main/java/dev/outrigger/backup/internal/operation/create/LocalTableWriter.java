@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.operation.create.BackupJobState.OpenTable;
+import dev.outrigger.backup.internal.operation.create.CrossAttemptState.OpenTable;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.CurrentJob;
 import dev.outrigger.backup.internal.repository.context.JobControl;

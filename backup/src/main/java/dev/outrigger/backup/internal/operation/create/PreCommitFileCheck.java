@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.verify.ResultWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelResult;
+import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
 import dev.outrigger.backup.internal.repository.pieces.PreCommitPieceCheck;
 import dev.outrigger.backup.internal.repository.series.Series;
@@ -68,8 +68,8 @@ final class PreCommitFileCheck {
         attempt.writtenObjects().all().forEach(file -> (names.contains(file.name()) ? lists : others).add(file));
         boolean areListsRead = true;
         try (PieceListing listing = new PieceListing(attempt.context().pieces().spoolDirectory())) {
-            ParallelResult<Boolean> hasEnded = new ParallelResult<>(() -> repository.hasEnded(series));
-            ParallelResult<List<Optional<Protection>>> found = new ParallelResult<>(() -> lookUp(others));
+            ParallelStep<Boolean> hasEnded = new ParallelStep<>(() -> repository.hasEnded(series));
+            ParallelStep<List<Optional<Protection>>> found = new ParallelStep<>(() -> lookUp(others));
             repository
                     .requests()
                     .all(hasEnded, found, () -> repository.pieces().listAll(series, listing, attempt.control()));

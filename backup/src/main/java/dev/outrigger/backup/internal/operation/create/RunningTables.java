@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
-import dev.outrigger.backup.internal.operation.create.BackupJobState.OpenTable;
+import dev.outrigger.backup.internal.operation.create.CrossAttemptState.OpenTable;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
@@ -98,16 +98,16 @@ public final class RunningTables implements AutoCloseable {
     }
 
     private void announce(OpenTable open) {
-        ListedTable files = open.files();
+        TableWithFiles files = open.files();
         if (running.isEmpty()) {
-            List<ListedShard> missing = open.missing();
+            List<ShardWithFiles> missing = open.missing();
             attempt.control()
                     .phase(
                             "table " + files.name(),
                             files.bytes(),
                             files.shards().size());
             attempt.control()
-                    .remaining(missing.stream().mapToLong(ListedShard::bytes).sum(), missing.size());
+                    .remaining(missing.stream().mapToLong(ShardWithFiles::bytes).sum(), missing.size());
         } else {
             continuePhase(files.bytes(), files.shards().size());
         }
@@ -154,7 +154,7 @@ public final class RunningTables implements AutoCloseable {
     }
 
     private boolean hasRoomFor(TableName next) {
-        BackupJobState snapshots = attempt.snapshots();
+        CrossAttemptState snapshots = attempt.snapshots();
         long bytes = running.stream().mapToLong(table -> table.bytes).sum();
         if (bytes >= MAX_BYTES
                 || running.stream().mapToInt(table -> table.shards).sum() >= maxShards) {

@@ -123,7 +123,7 @@ public final class ShardBackup {
         this.skipping = new TableFileSkipping(workers, listener::explained, table, backup, bases.isPresent());
     }
 
-    static long tarBytes(ListedShard shard) {
+    static long tarBytes(ShardWithFiles shard) {
         return ShardArchiveWriter.tarBytes(shard.files());
     }
 
@@ -139,11 +139,11 @@ public final class ShardBackup {
      * @throws StoreException if the store failed
      * @throws Exception if the host failed
      */
-    public void writeAll(List<ListedShard> shards, BackupNames names, boolean mayRunHere) throws Exception {
+    public void writeAll(List<ShardWithFiles> shards, BackupNames names, boolean mayRunHere) throws Exception {
         boolean isOnly = shards.size() == 1;
         List<Callable<Boolean>> work = new ArrayList<>();
         int threads = 0;
-        for (ListedShard shard : shards) {
+        for (ShardWithFiles shard : shards) {
             Target target = target(shard, names);
             threads = Math.max(threads, workers.limits.shards(heldBytes(target)));
             work.add(() -> {
@@ -159,7 +159,7 @@ public final class ShardBackup {
         failure.compareAndSet(null, reason);
     }
 
-    private Target target(ListedShard shard, BackupNames names) throws IOException {
+    private Target target(ShardWithFiles shard, BackupNames names) throws IOException {
         ArchiveHeader header = new ArchiveHeader(
                 context.product().name(),
                 context.product().version(),

@@ -58,7 +58,7 @@ final class ForeignBackupScan {
     private final Lock lock = new ReentrantLock();
 
     /** Guarded by the lock. */
-    private final IndexedBackups indexed;
+    private final WriterIndexCache indexed;
 
     private volatile List<SuggestedBackup> toRestore = List.of();
 
@@ -75,7 +75,7 @@ final class ForeignBackupScan {
         this.data = data;
         this.cluster = cluster;
         this.recordedRestores = recordedRestores;
-        this.indexed = new IndexedBackups(context.writer());
+        this.indexed = new WriterIndexCache(context.writer());
     }
 
     /** Returns the backups that the notice names, as of the last scan. Does not block. */
@@ -151,7 +151,7 @@ final class ForeignBackupScan {
                 && backups.stream().noneMatch(backup -> backup.id().equals(sighted.get()))
                 && !isUnreadable(sighted.get())) {
             try {
-                IndexedBackups.asBackup(repository, repository.manifests().readOrMalformed(sighted.get()))
+                WriterIndexCache.asBackup(repository, repository.manifests().readOrMalformed(sighted.get()))
                         .ifPresent(backups::add);
             } catch (BadManifestException e) {
                 LOG.debug("The manifest of backup {} cannot be read any more", sighted.get(), e);

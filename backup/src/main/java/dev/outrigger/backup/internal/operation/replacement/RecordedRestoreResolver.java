@@ -158,7 +158,7 @@ final class RecordedRestoreResolver {
                 .findFirst();
         return own.isPresent()
                 ? own
-                : IndexedBackups.asBackup(repository, repository.manifests().readOrMalformed(id));
+                : WriterIndexCache.asBackup(repository, repository.manifests().readOrMalformed(id));
     }
 
     /** Removes the "dropped" marks of the restored tables. The node does this because the tool writes nothing to a location. */

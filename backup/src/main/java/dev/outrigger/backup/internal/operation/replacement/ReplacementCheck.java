@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.NotifyingCheck;
+import dev.outrigger.health.internal.SelfTriggeringCheck;
 import java.util.List;
 
 /**
  * The check {@code backup-replacement}: fails while the replacement notice names backups of the node's own writer. Those of other writers do not
  * count, since nodes may share a location. Safe for use by many threads, and never blocks.
  */
-public final class ReplacementCheck implements NotifyingCheck {
+public final class ReplacementCheck implements SelfTriggeringCheck {
 
     public static final String NAME = "backup-replacement";
 

@@ -63,7 +63,7 @@ record RestoreVerdict(boolean isComplete, boolean isReplaced, List<BackupEntry> 
                     ? Long.MAX_VALUE
                     : sources.stream().mapToLong(BackupEntry::sequence).max().orElseThrow();
             Predicate<BackupEntry> shown = counts.and(backup -> backup.sequence() <= last);
-            List<BackupEntry> all = new ArrayList<>(new IndexedBackups(writer).read(repository));
+            List<BackupEntry> all = new ArrayList<>(new WriterIndexCache(writer).read(repository));
             all.addAll(sources);
             LostNodeBackups lost = LostNodeBackups.read(repository, writer, all);
 

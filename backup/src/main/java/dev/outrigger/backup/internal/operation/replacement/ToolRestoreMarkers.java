@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.internal.host.OpenLayouts;
+import dev.outrigger.backup.internal.host.CompositeTableLayout;
 import dev.outrigger.backup.internal.host.RestoreMarkerFile;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.host.ToolRestore;
@@ -52,7 +52,8 @@ public final class ToolRestoreMarkers {
             try {
                 for (RestoreMarkerFile file : layout.markerFiles()) {
                     if (roots.stream().noneMatch(root -> isWithin(root, file))) {
-                        found.add(file, layout instanceof OpenLayouts ? Optional.of(target) : Optional.empty());
+                        found.add(
+                                file, layout instanceof CompositeTableLayout ? Optional.of(target) : Optional.empty());
                     }
                 }
             } catch (IOException e) {

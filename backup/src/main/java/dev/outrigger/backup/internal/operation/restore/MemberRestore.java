@@ -95,7 +95,7 @@ public final class MemberRestore {
                 throw e;
             }
             fail(key, e.describe(), e); // The store returns the files of other tables.
-        } catch (JobStoppedException | StoreException | MissingKeyException | UnknownTableStateException e) {
+        } catch (JobStoppedException | StoreException | MissingKeyException | TableExistenceUnknownException e) {
             throw e;
         } catch (RejectedRequestException | TableExistsException | BadManifestException | CorruptArchiveException e) {
             fail(key, String.valueOf(e.getMessage()), e);
@@ -151,7 +151,7 @@ public final class MemberRestore {
             }
             Set<Integer> staged = new HashSet<>(local);
             missing.forEach(shard -> staged.remove(shard.id()));
-            StagingProgress recorder = new StagingProgress(
+            StagedShardRecorder recorder = new StagedShardRecorder(
                     staged,
                     local.size(),
                     now -> plans.update(
@@ -210,7 +210,7 @@ public final class MemberRestore {
             isFree = plan.replaces() || !context.target().exists(table.target()) || isInPlace(plan, table);
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            throw new UnknownTableStateException(table.target(), e);
+            throw new TableExistenceUnknownException(table.target(), e);
         }
         if (!isFree) {
             throw new TableExistsException(table.target());
@@ -336,7 +336,7 @@ public final class MemberRestore {
             return isInPlace(plan, table);
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            throw new UnknownTableStateException(table.target(), e);
+            throw new TableExistenceUnknownException(table.target(), e);
         }
     }
 

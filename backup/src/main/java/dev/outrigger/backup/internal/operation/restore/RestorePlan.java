@@ -142,9 +142,9 @@ public record RestorePlan(
     }
 
     /** Returns the current or expected outcome of each table. */
-    public List<RestoredTable> outcome() {
+    public List<TableRestoreOutcome> outcome() {
         return tables.stream()
-                .map(table -> new RestoredTable(table.target(), table.state(), table.error()))
+                .map(table -> new TableRestoreOutcome(table.target(), table.state(), table.error()))
                 .toList();
     }
 

@@ -124,7 +124,7 @@ public final class RestorePlans {
 
     /** Settles all tables of a canceled restore that are not live. Live tables stay live. */
     public Optional<RestorePlan> cancel(RestoreId restore) throws IOException {
-        return abort(restore, RestoredTable.CANCELED);
+        return abort(restore, TableRestoreOutcome.CANCELED);
     }
 
     /** Removes the plan of a restore whose request fails: it must not run after the next start. A failure is added to the reason. */

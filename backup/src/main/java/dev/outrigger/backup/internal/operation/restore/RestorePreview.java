@@ -15,7 +15,7 @@ import java.util.Set;
  * @param usableBytes the free space for restored tables; empty if unknown
  */
 public record RestorePreview(
-        List<RestoredTable> tables,
+        List<TableRestoreOutcome> tables,
         Set<TableName> replaced,
         long downloadBytes,
         long restoredBytes,

@@ -76,7 +76,7 @@ public final class SingleNodeRestore {
      *     {@code CLOSING}, everything stays for the next attempt
      * @throws IOException if the store fails, or the plan cannot be written; everything stays for the next attempt
      */
-    public List<RestoredTable> run(JobControl control) throws IOException {
+    public List<TableRestoreOutcome> run(JobControl control) throws IOException {
         try {
             addMissingShards();
             List<PlannedTable> tables = stagedFirst();
@@ -92,7 +92,7 @@ public final class SingleNodeRestore {
             return plan().outcome();
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
-                abort(RestoredTable.CANCELED);
+                abort(TableRestoreOutcome.CANCELED);
             }
             throw e;
         } finally {
@@ -183,9 +183,9 @@ public final class SingleNodeRestore {
      *
      * @param reason the error that these tables get
      * @return the outcome of each table, in the requested order
-     * @throws UnknownTableStateException if the host cannot tell whether a staged table is in place; nothing is removed
+     * @throws TableExistenceUnknownException if the host cannot tell whether a staged table is in place; nothing is removed
      */
-    public List<RestoredTable> abort(String reason) throws IOException {
+    public List<TableRestoreOutcome> abort(String reason) throws IOException {
         return abortPlan(reason).outcome();
     }
 

@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.spi.Throttle;
 import java.io.IOException;
@@ -104,7 +104,7 @@ final class HashCheck {
         }
         TransferControl transfer = new TransferControl(throttle, bytes -> {}, control::awaitSlot);
         long bytes = part.file().bytes();
-        for (long left = part.shard().isPresent() ? PieceList.bytesToRead(bytes) : bytes;
+        for (long left = part.shard().isPresent() ? PieceListReader.bytesToRead(bytes) : bytes;
                 left > 0;
                 left -= THROTTLE_STEP_BYTES) {
             transfer.acquire((int) Math.min(left, THROTTLE_STEP_BYTES));

@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.series.Series;
 import dev.outrigger.backup.store.ObjectName;
@@ -135,7 +135,7 @@ final class SharedPieceDamage {
                 .toList();
         return repository
                 .requests()
-                .atMost(PieceList.MAX_OPEN)
+                .atMost(PieceListReader.MAX_OPEN)
                 .map(suspects, shard -> findingOf(backup, shard))
                 .stream()
                 .flatMap(Optional::stream)

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.context;
 
-import dev.outrigger.log.Log;
 import dev.outrigger.concurrent.Waits;
+import dev.outrigger.log.Log;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Asks a location or the host on another thread, and keeps the latest answer. Only one call runs at a time, so a store that hangs costs one
  * thread, however often it is asked. The owner decides when the next call is due. Safe for use by many threads.
  *
- * <p>A late answer still counts here. {@code StoreChecks} and {@code TimedKeyReader} differ in that: their callers need a fresh answer or a
+ * <p>A late answer still counts here. {@code TimedStoreCalls} and {@code TimedKeyReader} differ in that: their callers need a fresh answer or a
  * failure, so they drop a late one.
  */
 public final class BackgroundCall<T> {

@@ -47,7 +47,7 @@ final class BasePieceIndex implements Closeable {
      *
      * @param shard names the shard in messages
      */
-    void load(PieceList list, String shard, JobControl control) throws IOException, InterruptedException {
+    void load(PieceListReader list, String shard, JobControl control) throws IOException, InterruptedException {
         int needed = (int) Math.min(list.size(), limit.maxPieces());
         if (needed < list.size()) {
             String warning =

@@ -34,7 +34,7 @@ final class PieceReadQueue implements Closeable {
     private static final int MAX_AHEAD = 2 * THREADS;
 
     private final PieceStore store;
-    private final PieceList list;
+    private final PieceListReader list;
     private final Predicate<Piece> wanted;
     private final ObjectStore.ReadAhead limits;
     private final DaemonThreadPool threads = DaemonThreadPool.of("pieces", THREADS);
@@ -53,7 +53,7 @@ final class PieceReadQueue implements Closeable {
     private record Fetch(Piece piece, List<byte[]> memory, Future<Optional<InputStream>> stored) {}
 
     /** @param list closed with this queue */
-    PieceReadQueue(PieceStore store, PieceList list, Predicate<Piece> wanted, ObjectStore.ReadAhead limits) {
+    PieceReadQueue(PieceStore store, PieceListReader list, Predicate<Piece> wanted, ObjectStore.ReadAhead limits) {
         this.store = store;
         this.list = list;
         this.wanted = wanted;

@@ -160,13 +160,13 @@ public final class PieceStore {
      *
      * @throws CorruptArchiveException if it is missing, or differs from the manifest's hash
      */
-    public PieceList list(ManifestShard shard) throws IOException {
-        return PieceList.open(lists, shard);
+    public PieceListReader list(ManifestShard shard) throws IOException {
+        return PieceListReader.open(lists, shard);
     }
 
     /** Opens the list of a shard, and reads it only once. Its lines may be wrong until its end has been read. */
-    public PieceList listUnchecked(ManifestShard shard) {
-        return PieceList.openUnchecked(lists, shard);
+    public PieceListReader listUnchecked(ManifestShard shard) {
+        return PieceListReader.openUnchecked(lists, shard);
     }
 
     /** Writes the piece list of a shard, and leaves the commit to the caller. After an outage, the content is written again. */
@@ -183,7 +183,7 @@ public final class PieceStore {
 
     /** Returns the damage of the list of a shard, or else the first damage that a check finds in one of its pieces. */
     public Optional<Damage> findDamage(ManifestShard shard, Check check) throws IOException {
-        try (PieceList list = list(shard)) {
+        try (PieceListReader list = list(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
                 Optional<Damage> damage = check.findDamage(piece.get());
                 if (damage.isPresent()) {

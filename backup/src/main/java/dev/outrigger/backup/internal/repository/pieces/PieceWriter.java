@@ -124,7 +124,7 @@ public final class PieceWriter implements Closeable {
 
     /** Loads the piece list of the base. If the list is gone or unusable, the whole shard is sent. */
     private void load(BasePieceIndex base, ManifestShard earlier) throws IOException, InterruptedException {
-        try (PieceList pieces = store.list(earlier)) {
+        try (PieceListReader pieces = store.list(earlier)) {
             base.load(pieces, earlier.describe(), control);
         } catch (CorruptArchiveException e) {
             check.addDamage(e.damage());

@@ -31,7 +31,7 @@ public final class PreCommitPieceCheck {
 
     /** Tells whether the listing has all pieces of a shard. Reports no damage, since the hash of the piece list is known only at its end. */
     private boolean isListed(ManifestShard shard) throws IOException {
-        try (PieceList list = store.listUnchecked(shard)) {
+        try (PieceListReader list = store.listUnchecked(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
                 if (!listing.has(piece.get())) {
                     return false;

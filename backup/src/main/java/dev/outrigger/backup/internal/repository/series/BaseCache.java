@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelResult;
+import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
@@ -58,7 +58,7 @@ public final class BaseCache implements AutoCloseable {
             return known.get();
         }
         PieceListing readable = new PieceListing(context.pieces().spoolDirectory());
-        ParallelResult<BaseSearch> search = new ParallelResult<>(() -> begin(key.member(), repository, context));
+        ParallelStep<BaseSearch> search = new ParallelStep<>(() -> begin(key.member(), repository, context));
         try {
             repository.requests().all(search, () -> repository.pieces().listReadable(series, readable, control));
         } catch (IOException | RuntimeException | Error e) {

@@ -15,7 +15,7 @@ import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
@@ -127,7 +127,11 @@ public final class Series {
      */
     public Optional<DamagedShard> findMissing(List<ManifestShard> shards) throws IOException {
         PieceStore.Check check = checkByListing();
-        return repository.requests().atMost(PieceList.MAX_OPEN).map(shards, shard -> findDamage(shard, check)).stream()
+        return repository
+                .requests()
+                .atMost(PieceListReader.MAX_OPEN)
+                .map(shards, shard -> findDamage(shard, check))
+                .stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }

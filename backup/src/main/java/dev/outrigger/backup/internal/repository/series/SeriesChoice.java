@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelResult;
+import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.JobControl;
@@ -104,8 +104,8 @@ public final class SeriesChoice {
         }
         SeriesMarkName.Member last =
                 new SeriesMarkName.Member(series.get(), newest.orElseThrow().id());
-        ParallelResult<Optional<ObjectStore.Protection>> member =
-                new ParallelResult<>(() -> repository.pieces().find(last));
+        ParallelStep<Optional<ObjectStore.Protection>> member =
+                new ParallelStep<>(() -> repository.pieces().find(last));
         State state = look(series.get(), member);
         Optional<String> reason = whyEnded(state, newest.orElseThrow(), member.get(), length);
         return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(state));
@@ -113,11 +113,11 @@ public final class SeriesChoice {
 
     /** Asks the store about a series, with requests whose number does not depend on its length. */
     private State look(SeriesId series, IoAction meanwhile) throws IOException {
-        ParallelResult<Set<SeriesMarkName.Member>> members =
-                new ParallelResult<>(() -> new Series(repository, series).members());
-        ParallelResult<Boolean> hasMark = new ParallelResult<>(() -> repository.hasEnded(series));
-        ParallelResult<Optional<Instant>> lockedUntil =
-                new ParallelResult<>(() -> repository.lockedUntil(new RepositoryFileName.LockName(id)));
+        ParallelStep<Set<SeriesMarkName.Member>> members =
+                new ParallelStep<>(() -> new Series(repository, series).members());
+        ParallelStep<Boolean> hasMark = new ParallelStep<>(() -> repository.hasEnded(series));
+        ParallelStep<Optional<Instant>> lockedUntil =
+                new ParallelStep<>(() -> repository.lockedUntil(new RepositoryFileName.LockName(id)));
         repository.requests().all(members, meanwhile, hasMark, lockedUntil);
         Set<BackupId> ids =
                 members.get().stream().map(SeriesMarkName.Member::id).collect(Collectors.toSet());

@@ -20,20 +20,20 @@ public final class SweepReadPolicy {
     /** Lists up to this total length are worth reading, however little a deletion frees. */
     private static final long SMALL_BYTES = 16 << 20;
 
-    private final Predicate<SeriesUse> isDue;
-    private final Consumer<SeriesUse> done;
+    private final Predicate<SeriesSweepSummary> isDue;
+    private final Consumer<SeriesSweepSummary> done;
 
-    private SweepReadPolicy(Predicate<SeriesUse> isDue, Consumer<SeriesUse> done) {
+    private SweepReadPolicy(Predicate<SeriesSweepSummary> isDue, Consumer<SeriesSweepSummary> done) {
         this.isDue = isDue;
         this.done = done;
     }
 
-    boolean isDue(SeriesUse use) {
+    boolean isDue(SeriesSweepSummary use) {
         return use.mayHaveUnusedPieces() && isDue.test(use);
     }
 
     /** Records that all lists of a series were read, and that its unused pieces are removed. */
-    void done(SeriesUse use) {
+    void done(SeriesSweepSummary use) {
         done.accept(use);
     }
 
@@ -66,11 +66,11 @@ public final class SweepReadPolicy {
                     routine.done);
         }
 
-        private synchronized boolean hasNewDeletion(Location location, SeriesUse use) {
+        private synchronized boolean hasNewDeletion(Location location, SeriesSweepSummary use) {
             return use.deleted() != deleted.getOrDefault(new Key(location, use.series()), 0);
         }
 
-        private synchronized void record(Location location, SeriesUse use) {
+        private synchronized void record(Location location, SeriesSweepSummary use) {
             deleted.put(new Key(location, use.series()), use.deleted());
             if (deleted.size() > MAX_SERIES) {
                 deleted.remove(deleted.keySet().iterator().next());

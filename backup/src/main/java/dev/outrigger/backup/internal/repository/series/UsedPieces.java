@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class UsedPieces {
     private final BackupRepository repository;
     private final Function<BackupId, ManifestBatchReader.Entry> entries;
     private final JobControl control;
-    private final Map<SeriesId, SeriesUse> uses = new LinkedHashMap<>();
+    private final Map<SeriesId, SeriesSweepSummary> uses = new LinkedHashMap<>();
 
     /** The piece groups that the manifests name. */
     private final ApproximateSet groups;
@@ -83,13 +83,13 @@ final class UsedPieces {
         useOf(member).addDeleted();
     }
 
-    private SeriesUse useOf(SeriesMarkName.Member member) {
-        return uses.computeIfAbsent(member.series(), SeriesUse::new);
+    private SeriesSweepSummary useOf(SeriesMarkName.Member member) {
+        return uses.computeIfAbsent(member.series(), SeriesSweepSummary::new);
     }
 
     /** Chooses the series whose lists are read, after all manifests were added. */
     void choose(SweepReadPolicy reading, Set<SeriesId> stopped) {
-        for (SeriesUse use : uses.values()) {
+        for (SeriesSweepSummary use : uses.values()) {
             if (!stopped.contains(use.series()) && reading.isDue(use)) {
                 marked.add(use.series());
             }
@@ -98,7 +98,7 @@ final class UsedPieces {
 
     /** Reads the lists of the chosen series, and marks their pieces. */
     void mark(PieceBitSet marks) throws IOException {
-        for (SeriesUse use : uses.values()) {
+        for (SeriesSweepSummary use : uses.values()) {
             if (marked.contains(use.series())) {
                 List<ManifestBatchReader.Entry> backups =
                         use.tokens().keySet().stream().map(entries).toList();
@@ -110,7 +110,8 @@ final class UsedPieces {
     /**
      * Marks the pieces of some backups. If a manifest has changed, all used piece groups of the series stay whole, since any may be that backup's.
      */
-    private void mark(SeriesUse use, List<ManifestBatchReader.Result> readAgain, PieceBitSet marks) throws IOException {
+    private void mark(SeriesSweepSummary use, List<ManifestBatchReader.Result> readAgain, PieceBitSet marks)
+            throws IOException {
         List<ShardList> lists = new ArrayList<>();
         for (ManifestBatchReader.Result read : readAgain) {
             Optional<Manifest> same = read.manifest()
@@ -146,7 +147,7 @@ final class UsedPieces {
     /** Marks the pieces of a list, and returns why it is unusable, if it is. Wrong marks only keep more pieces. Called by several threads. */
     private Optional<String> mark(PieceStore pieces, ManifestShard shard, PieceBitSet marks) throws IOException {
         control.throwIfStopped();
-        try (PieceList list = pieces.listUnchecked(shard)) {
+        try (PieceListReader list = pieces.listUnchecked(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
                 control.throwIfStopped();
                 marks.add(piece.get().name());
@@ -171,7 +172,7 @@ final class UsedPieces {
     }
 
     /** Returns the series of which each list was read. */
-    List<SeriesUse> exact() {
+    List<SeriesSweepSummary> exact() {
         return uses.values().stream()
                 .filter(use -> marked.contains(use.series())
                         && use.tokens().keySet().stream().noneMatch(withUnreadList::contains))

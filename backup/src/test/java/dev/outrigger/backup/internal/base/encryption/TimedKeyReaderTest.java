@@ -65,6 +65,7 @@ class TimedKeyReaderTest {
 
     @Test
     void aPipeIsNoIdentityFileOfANode() {
-        assertThat(HostIdentities.inFile(file).get().fault().orElseThrow()).contains(pipe + " (key): it is a pipe");
+        assertThat(ReloadingIdentities.inFile(file).get().fault().orElseThrow())
+                .contains(pipe + " (key): it is a pipe");
     }
 }

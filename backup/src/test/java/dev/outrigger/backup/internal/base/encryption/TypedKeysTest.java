@@ -54,7 +54,7 @@ class TypedKeysTest {
             for (String typed : new String[] {"1", "o", "", key.charAt(i) == 'q' ? "p" : "q"}) {
                 String text = ONLINE.recipient() + "\n" + key.substring(0, i) + typed + key.substring(i + 1);
                 assertThatIllegalArgumentException()
-                        .isThrownBy(() -> ParsedRecipients.parse(List.of(new KeyText("file", text))))
+                        .isThrownBy(() -> ParsedRecipients.parse(List.of(new KeyFileText("file", text))))
                         .withMessageContainingAll("typing error", "line 2");
             }
         }

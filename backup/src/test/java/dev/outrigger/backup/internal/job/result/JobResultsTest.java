@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupStatistic;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.task.TaskId;
@@ -77,11 +77,11 @@ class JobResultsTest {
 
     @Test
     void aResultThatIsTooLargeKeepsItsFailedTables() {
-        List<RestoredTable> tables = new ArrayList<>();
+        List<TableRestoreOutcome> tables = new ArrayList<>();
         for (int i = 0; i < 11_999; i++) {
-            tables.add(new RestoredTable(new TableName("t" + i), TableState.LIVE, Optional.empty()));
+            tables.add(new TableRestoreOutcome(new TableName("t" + i), TableState.LIVE, Optional.empty()));
         }
-        tables.add(new RestoredTable(new TableName("last"), TableState.FAILED, Optional.of("why")));
+        tables.add(new TableRestoreOutcome(new TableName("last"), TableState.FAILED, Optional.of("why")));
         RestoreResult result =
                 new RestoreResult(JOB, TableResults.ofRestore(tables, "partial"), Optional.empty(), List.of());
 

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node.upkeep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.job.StoredBackupRequest;
+import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -31,18 +31,19 @@ class RecurringJobTest {
     private static final RecurringJob DAILY = RecurringJob.of(
                     new BackupPolicies(List.of(BackupPolicy.at(AT.toString()).proveEvery(Duration.ofDays(1)))))
             .get(0);
-    private static final StoredBackupRequest SCHEDULED = new StoredBackupRequest.All(AT, false);
-    private static final StoredBackupRequest REQUESTED = new StoredBackupRequest.One(AT, new BackupId("b1"), false);
+    private static final StoredBackupTaskPayload SCHEDULED = new StoredBackupTaskPayload.All(AT, false);
+    private static final StoredBackupTaskPayload REQUESTED =
+            new StoredBackupTaskPayload.One(AT, new BackupId("b1"), false);
 
     private static Instant day(int number) {
         return Instant.EPOCH.plus(Duration.ofDays(number));
     }
 
-    private static Task job(int day, StoredBackupRequest request, TaskState state) {
+    private static Task job(int day, StoredBackupTaskPayload request, TaskState state) {
         return job(day, request, state, TaskProgress.NONE);
     }
 
-    private static Task job(int day, StoredBackupRequest request, TaskState state, TaskProgress progress) {
+    private static Task job(int day, StoredBackupTaskPayload request, TaskState state, TaskProgress progress) {
         return new Task(
                 new TaskId("00000000000" + day + "-0000-0000000000000000"),
                 1,

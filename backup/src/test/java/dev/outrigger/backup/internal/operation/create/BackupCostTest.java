@@ -61,13 +61,13 @@ class BackupCostTest {
     private static TinyTables backUp(Host host, int count, Duration timePerTable, boolean killed) throws Exception {
         TinyTables tables = new TinyTables(host, count, timePerTable);
         if (killed) {
-            failAtTable(tables, count * 3 / 5, tables.boot(), new BackupJobState());
+            failAtTable(tables, count * 3 / 5, tables.boot(), new CrossAttemptState());
         }
         return tables.complete();
     }
 
     /** Runs an attempt for which the store stops answering when the archive of a table is written. */
-    private static void failAtTable(TinyTables tables, int table, BackupContext process, BackupJobState kept) {
+    private static void failAtTable(TinyTables tables, int table, BackupContext process, CrossAttemptState kept) {
         tables.hook = new MemoryStore.Hook() {
             @Override
             public void before(Operation operation, String name) throws IOException {
@@ -86,7 +86,7 @@ class BackupCostTest {
     void fromTheFourthWriteOfTheLockOnEachComesASecondAfterTheLast(Host host) throws Exception {
         TinyTables tables = new TinyTables(host, 8, Duration.ZERO);
         BackupContext process = tables.boot();
-        BackupJobState kept = new BackupJobState();
+        CrossAttemptState kept = new CrossAttemptState();
         for (int table = 1; table < 7; table += 2) {
             failAtTable(tables, table, process, kept);
         }
@@ -111,7 +111,7 @@ class BackupCostTest {
     @Test
     void aKilledProcessLosesAtMostAnEighthOfItsSlowTables() throws Exception {
         TinyTables tables = new TinyTables(Host.IN_TURN, 16, Duration.ofMinutes(1));
-        failAtTable(tables, 11, tables.boot(), new BackupJobState());
+        failAtTable(tables, 11, tables.boot(), new CrossAttemptState());
 
         assertThat(tables.complete().archives).isEqualTo(16 + 2);
     }
@@ -136,7 +136,7 @@ class BackupCostTest {
 
     @Test
     void namesAreReservedAsOftenAsTwoTablesHaveNeededThem() {
-        ReservedNames reserved = new ReservedNames();
+        UnusedLockEntries reserved = new UnusedLockEntries();
         List<TableName> tables = Stream.of("a", "b", "c").map(TableName::new).toList();
         for (int table = 0; table < 2; table++) {
             for (int request = 0; request < 6; request++) {

@@ -210,8 +210,8 @@ class OverlappingTablesTest {
         SmallTables host = new SmallTables(Kind.DETACHED, 4, 1);
 
         try (RequestRounds store = RequestRounds.at(host.store);
-                BackupJobState kept =
-                        new BackupJobState(new SnapshotSpaceLimit(() -> freeBytes, () -> 0).newShare(() -> {}))) {
+                CrossAttemptState kept =
+                        new CrossAttemptState(new SnapshotSpaceLimit(() -> freeBytes, () -> 0).newShare(() -> {}))) {
             assertThat(host.backUp("b1", kept).status()).as("%s", store).isEqualTo("completed");
         }
         assertThat(host.openSnapshots.max).isEqualTo(snapshots);
@@ -311,7 +311,7 @@ class OverlappingTablesTest {
                 throw StoreException.of(new IOException("no answer"));
             }
         });
-        try (BackupJobState kept = new BackupJobState()) {
+        try (CrossAttemptState kept = new CrossAttemptState()) {
             assertThatThrownBy(() -> host.backUp("b1", kept)).isInstanceOf(StoreException.class);
             before(host, (operation, name) -> {});
             assertThat(failed(host.backUp("b1", kept))).isEmpty();

@@ -31,7 +31,7 @@ import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.Location;
@@ -182,7 +182,7 @@ final class SkippingNode {
 
     List<Piece> pieces(ManifestShard shard) throws IOException {
         List<Piece> pieces = new ArrayList<>();
-        try (PieceList list = repository().pieces().list(shard)) {
+        try (PieceListReader list = repository().pieces().list(shard)) {
             for (Optional<Piece> next = list.next(); next.isPresent(); next = list.next()) {
                 pieces.add(next.get());
             }

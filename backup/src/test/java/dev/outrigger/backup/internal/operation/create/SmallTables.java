@@ -118,13 +118,13 @@ final class SmallTables implements BackupSource {
     }
 
     BackupOutcome backUp(String id) throws Exception {
-        try (BackupJobState snapshots = new BackupJobState()) {
+        try (CrossAttemptState snapshots = new CrossAttemptState()) {
             return backUp(id, snapshots);
         }
     }
 
     /** Runs an attempt on a thread for which the rounds of requests wait. */
-    BackupOutcome backUp(String id, BackupJobState kept) throws Exception {
+    BackupOutcome backUp(String id, CrossAttemptState kept) throws Exception {
         BackupRequest request = new BackupRequest(
                 new BackupId(id), TestRepository.MEMORY, List.of(), id, Instant.EPOCH, Optional.of(TestLocation.RULE));
         BackupAttempt attempt = new BackupAttempt(

@@ -19,7 +19,7 @@ import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
-import dev.outrigger.backup.internal.repository.pieces.PieceList;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupSource;
@@ -128,7 +128,7 @@ class TerabytesTest {
                     .shards()
                     .get(0);
             int lines = 0;
-            try (PieceList list = repository.pieces().list(left)) {
+            try (PieceListReader list = repository.pieces().list(left)) {
                 for (Optional<Piece> next = list.next(); next.isPresent(); next = list.next()) {
                     assertThat(pieces.has(next.get().name())).isTrue();
                     lines++;
@@ -149,7 +149,7 @@ class TerabytesTest {
             StoreCapabilities capabilities = new StoreCapabilities(true, true);
             BackupAttempt attempt = new BackupAttempt(
                     context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE);
-            try (BackupJobState snapshots = new BackupJobState()) {
+            try (CrossAttemptState snapshots = new CrossAttemptState()) {
                 assertThat(attempt.run(snapshots).status()).isEqualTo("completed");
                 return snapshots.statistics().getOrDefault(BackupStatistic.READ_BYTES, 0L);
             }

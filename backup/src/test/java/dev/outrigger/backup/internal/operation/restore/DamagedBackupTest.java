@@ -91,7 +91,7 @@ class DamagedBackupTest {
     private Set<TableName> carryOut(RestoreContext context, RestorePlan plan, ManifestSigner signer) throws Exception {
         fixture.plans.write(RestoreFixture.RESTORE, PlanStore.ABSENT, plan.encode());
         Set<TableName> live = new TreeSet<>();
-        for (RestoredTable table : new SingleNodeRestore(
+        for (TableRestoreOutcome table : new SingleNodeRestore(
                         context, RestoreFixture.RESTORE, location -> repository(sharedStore, signer))
                 .run(new RecordingControl())) {
             if (table.status().equals("completed")) {

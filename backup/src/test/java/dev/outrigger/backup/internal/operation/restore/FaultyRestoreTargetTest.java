@@ -93,11 +93,11 @@ class FaultyRestoreTargetTest {
         }
     }
 
-    private List<RestoredTable> run(RestoreTarget target, int parallelShards) throws Exception {
+    private List<TableRestoreOutcome> run(RestoreTarget target, int parallelShards) throws Exception {
         return run(target, parallelShards, RestoreMode.OVERWRITE);
     }
 
-    private List<RestoredTable> run(RestoreTarget target, int parallelShards, RestoreMode mode) throws Exception {
+    private List<TableRestoreOutcome> run(RestoreTarget target, int parallelShards, RestoreMode mode) throws Exception {
         return plan(target, parallelShards, mode).run(new RecordingControl());
     }
 
@@ -118,8 +118,8 @@ class FaultyRestoreTargetTest {
     }
 
     private void assertOrdersFails(String error, RestoreTarget target) throws Exception {
-        List<RestoredTable> tables = run(target, 2);
-        assertThat(tables).extracting(RestoredTable::status).containsExactly("failed", "completed");
+        List<TableRestoreOutcome> tables = run(target, 2);
+        assertThat(tables).extracting(TableRestoreOutcome::status).containsExactly("failed", "completed");
         assertThat(tables.get(0).error().orElseThrow()).contains(error);
         assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(fixture.before.get(RestoreFixture.ORDERS));
         fixture.assertOldOrNew("after a lie", backup);
@@ -160,7 +160,7 @@ class FaultyRestoreTargetTest {
         SingleNodeRestore job = plan(small, 1, RestoreMode.OVERWRITE);
         Files.writeString(left, "incomplete");
         assertThat(job.run(new RecordingControl()))
-                .extracting(RestoredTable::status)
+                .extracting(TableRestoreOutcome::status)
                 .containsExactly("completed", "completed");
     }
 
@@ -248,7 +248,7 @@ class FaultyRestoreTargetTest {
 
     @Test
     void aSwapThatFailsAfterItsEffectCounts() throws Exception {
-        List<RestoredTable> tables = run(
+        List<TableRestoreOutcome> tables = run(
                 new ForwardingTarget() {
                     private boolean failed;
 
@@ -262,13 +262,13 @@ class FaultyRestoreTargetTest {
                     }
                 },
                 1);
-        assertThat(tables).extracting(RestoredTable::status).containsOnly("completed");
+        assertThat(tables).extracting(TableRestoreOutcome::status).containsOnly("completed");
         fixture.assertRestored("a swap that was done", backup);
     }
 
     @Test
     void aSwapThatFailsTwiceAfterItsEffectCounts() throws Exception {
-        List<RestoredTable> tables = run(
+        List<TableRestoreOutcome> tables = run(
                 new ForwardingTarget() {
                     @Override
                     public void commit(StagedTable staged) throws Exception {
@@ -277,13 +277,13 @@ class FaultyRestoreTargetTest {
                     }
                 },
                 1);
-        assertThat(tables).extracting(RestoredTable::status).containsOnly("completed");
+        assertThat(tables).extracting(TableRestoreOutcome::status).containsOnly("completed");
         fixture.assertRestored("a swap that was done", backup);
     }
 
     @Test
     void filesThatCannotBeRemovedAreRemovedByTheNextAttempt() throws Exception {
-        List<RestoredTable> tables = run(
+        List<TableRestoreOutcome> tables = run(
                 new ForwardingTarget() {
                     @Override
                     public void commit(StagedTable staged) throws Exception {
@@ -304,10 +304,10 @@ class FaultyRestoreTargetTest {
                     }
                 },
                 1);
-        assertThat(tables).extracting(RestoredTable::status).containsExactly("completed", "failed");
+        assertThat(tables).extracting(TableRestoreOutcome::status).containsExactly("completed", "failed");
         assertThat(fixture.tables.leftovers()).isNotEmpty();
         assertThat(fixture.run(FaultInjector.none()))
-                .extracting(RestoredTable::status)
+                .extracting(TableRestoreOutcome::status)
                 .containsExactly("completed", "failed");
         fixture.assertSettled("the next attempt");
     }
@@ -327,10 +327,10 @@ class FaultyRestoreTargetTest {
             }
         };
         assertThatThrownBy(() -> run(target, 1, RestoreMode.FAIL_IF_EXISTS))
-                .isInstanceOf(UnknownTableStateException.class)
+                .isInstanceOf(TableExistenceUnknownException.class)
                 .hasMessage("The application cannot tell whether table orders exists. " + TableException.SEE_LOG);
         assertThat(fixture.run(FaultInjector.none()))
-                .extracting(RestoredTable::status)
+                .extracting(TableRestoreOutcome::status)
                 .containsExactly("completed", "completed");
     }
 

@@ -19,7 +19,7 @@ import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
-import dev.outrigger.backup.internal.repository.ObjectStores;
+import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.context.PieceSettings;
@@ -74,8 +74,8 @@ class FullDiskJobsTest {
             assumeTrue(disk.isMounted(), "this process may not mount a file system");
             Location location = Location.parse("file://" + small.toRealPath());
             AllowedLocations roots = AllowedLocations.of(List.of(location));
-            try (ObjectStores stores =
-                            new ObjectStores(roots, S3Settings.builder().build(), data.resolve("parts"));
+            try (ObjectStoreFactory stores =
+                            new ObjectStoreFactory(roots, S3Settings.builder().build(), data.resolve("parts"));
                     ObjectStore store = stores.open(location)) {
                 BackupOutcome outcome =
                         attempt(tables, store, location, List.of()).run();
@@ -101,7 +101,7 @@ class FullDiskJobsTest {
         try (TmpfsMount disk = TmpfsMount.mount(small, "size=2m")) {
             assumeTrue(disk.isMounted(), "this process may not mount a file system");
             Location location = Location.parse("file://" + small.toRealPath());
-            try (ObjectStores stores = new ObjectStores(
+            try (ObjectStoreFactory stores = new ObjectStoreFactory(
                             AllowedLocations.of(List.of(location)),
                             S3Settings.builder().build(),
                             data.resolve("parts"));
@@ -128,12 +128,12 @@ class FullDiskJobsTest {
             Map<String, String> before = target.contents(new TableName("large")).orElseThrow();
 
             // On the same disk: the failure can be recorded only when there is space again.
-            List<RestoredTable> restored;
+            List<TableRestoreOutcome> restored;
             try (FilePlanStore plans = FilePlanStore.open(small.resolve("plans"))) {
                 restored = restore(target, plans, store);
             }
 
-            assertThat(restored).extracting(RestoredTable::status).containsExactly("failed", "completed");
+            assertThat(restored).extracting(TableRestoreOutcome::status).containsExactly("failed", "completed");
             assertThat(restored.get(0).error()).isPresent();
             assertThat(target.contents(new TableName("large"))).contains(before);
             assertThat(target.contents(new TableName("little")).orElseThrow()).containsEntry("shards/0/log", "new");
@@ -142,7 +142,8 @@ class FullDiskJobsTest {
         }
     }
 
-    private static List<RestoredTable> restore(TestTables target, PlanStore plans, MemoryStore store) throws Exception {
+    private static List<TableRestoreOutcome> restore(TestTables target, PlanStore plans, MemoryStore store)
+            throws Exception {
         RestoreId id = new RestoreId("r-1");
         RestoreContext context = new RestoreContext(
                 "kv-node",

@@ -89,7 +89,9 @@ class PrefetchingRestoreTest {
         store.replace(
                 LAST_SHARD, new byte[(int) store.stat(LAST_SHARD).orElseThrow().bytes()]);
 
-        assertThat(job.run(JobControl.NONE)).extracting(RestoredTable::isLive).containsExactly(true, false);
+        assertThat(job.run(JobControl.NONE))
+                .extracting(TableRestoreOutcome::isLive)
+                .containsExactly(true, false);
         assertThat(reported).containsExactly(LAST_SHARD);
     }
 
@@ -97,7 +99,7 @@ class PrefetchingRestoreTest {
     void aBackupThatIsDeletedBetweenTwoTablesIsNotDamaged() throws IOException {
         store.allowParallelRequests(1);
 
-        List<RestoredTable> tables = job.run(beforeLastTable(() -> {
+        List<TableRestoreOutcome> tables = job.run(beforeLastTable(() -> {
             store.delete(MANIFEST);
             store.delete(LAST_SHARD);
         }));

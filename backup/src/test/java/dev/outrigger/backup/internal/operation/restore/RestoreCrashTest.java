@@ -44,7 +44,7 @@ class RestoreCrashTest {
     private List<String> steps() throws Exception {
         FaultInjector faults = FaultInjector.none();
         RestoreFixture fixture = newFixture();
-        assertThat(fixture.run(faults)).extracting(RestoredTable::status).containsOnly("completed");
+        assertThat(fixture.run(faults)).extracting(TableRestoreOutcome::status).containsOnly("completed");
         fixture.assertRestored("without a fault", backup);
         return faults.startedSteps();
     }
@@ -59,7 +59,7 @@ class RestoreCrashTest {
             String when = faults + ": " + (after == 0 ? "" : steps.get(after - 1));
             fixture.assertOldOrNew(when, backup);
             assertThat(fixture.run(FaultInjector.none()))
-                    .extracting(RestoredTable::status)
+                    .extracting(TableRestoreOutcome::status)
                     .containsOnly("completed");
             fixture.assertRestored(when, backup);
         }
@@ -82,7 +82,7 @@ class RestoreCrashTest {
                 seen++;
                 vanishing.delete(new ObjectName("b1-cluster-metadata.json"));
                 assertThat(fixture.run(FaultInjector.none()))
-                        .extracting(RestoredTable::status)
+                        .extracting(TableRestoreOutcome::status)
                         .containsExactly("completed", "failed");
                 fixture.assertSettled("after " + after);
                 assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(backup.get(RestoreFixture.ORDERS));
@@ -136,7 +136,7 @@ class RestoreCrashTest {
             } else {
                 assertThat(status).as(when).isIn(List.of(), List.of("completed", "completed"));
                 assertThat(fixture.run(FaultInjector.none()))
-                        .extracting(RestoredTable::status)
+                        .extracting(TableRestoreOutcome::status)
                         .containsOnly("completed");
                 fixture.assertRestored(when, backup);
             }
@@ -145,7 +145,7 @@ class RestoreCrashTest {
 
     private static List<String> statuses(RestoreFixture fixture, FaultInjector faults) throws Exception {
         try {
-            return fixture.run(faults).stream().map(RestoredTable::status).toList();
+            return fixture.run(faults).stream().map(TableRestoreOutcome::status).toList();
         } catch (IOException e) {
             return List.of();
         }
@@ -169,7 +169,7 @@ class RestoreCrashTest {
     }
 
     private void assertHalf(RestoreFixture fixture, FaultInjector faults, String when) throws Exception {
-        assertThat(fixture.run(faults)).extracting(RestoredTable::status).containsExactly("failed", "completed");
+        assertThat(fixture.run(faults)).extracting(TableRestoreOutcome::status).containsExactly("failed", "completed");
         fixture.assertOldOrNew(when, backup);
         assertThat(fixture.contents(RestoreFixture.ORDERS))
                 .as(when)
@@ -189,7 +189,7 @@ class RestoreCrashTest {
                     .isInstanceOf(JobStoppedException.class);
             fixture.assertOldOrNew("check " + at, backup);
             fixture.assertSettled("check " + at);
-            for (RestoredTable table : fixture.run(FaultInjector.none())) {
+            for (TableRestoreOutcome table : fixture.run(FaultInjector.none())) {
                 boolean isNew = fixture.contents(table.name()).equals(backup.get(table.name()));
                 assertThat(table.status()).isEqualTo(isNew ? "completed" : "failed");
             }
@@ -247,7 +247,7 @@ class RestoreCrashTest {
             int dead = after;
             assertThatThrownBy(() -> fixture.run(FaultInjector.crashAfter(dead)))
                     .isInstanceOf(FaultInjector.SimulatedCrash.class);
-            List<RestoredTable> outcome = fixture.abort();
+            List<TableRestoreOutcome> outcome = fixture.abort();
             fixture.assertSettled("after " + after);
             fixture.assertOldOrNew("after " + after, backup);
             assertAsReported("after " + after, fixture, outcome);
@@ -255,8 +255,9 @@ class RestoreCrashTest {
     }
 
     /** Checks that each table is the new one if it was reported as completed, and the old one otherwise. */
-    private void assertAsReported(String when, RestoreFixture fixture, List<RestoredTable> outcome) throws Exception {
-        for (RestoredTable table : outcome) {
+    private void assertAsReported(String when, RestoreFixture fixture, List<TableRestoreOutcome> outcome)
+            throws Exception {
+        for (TableRestoreOutcome table : outcome) {
             boolean isNew = fixture.contents(table.name()).equals(backup.get(table.name()));
             assertThat(table.status()).as("%s: %s", when, table.name()).isEqualTo(isNew ? "completed" : "failed");
         }

@@ -130,11 +130,11 @@ public final class RestoreFixture {
     }
 
     /** Runs one process. It continues an existing plan, or creates one. */
-    List<RestoredTable> run(FaultInjector faults) throws Exception {
+    List<TableRestoreOutcome> run(FaultInjector faults) throws Exception {
         return run(faults, request(RestoreMode.OVERWRITE), new RecordingControl());
     }
 
-    List<RestoredTable> run(FaultInjector faults, RestoreRequest request, JobControl control) throws Exception {
+    List<TableRestoreOutcome> run(FaultInjector faults, RestoreRequest request, JobControl control) throws Exception {
         MemoryStore store = sharedStore.newClient();
         store.setHook(faults);
         tables.setListener(faults);
@@ -149,7 +149,7 @@ public final class RestoreFixture {
     }
 
     /** Ends the restore without another attempt. */
-    List<RestoredTable> abort() throws IOException {
+    List<TableRestoreOutcome> abort() throws IOException {
         clearFaults();
         RestoreContext site = context(tables, plans, 1);
         return new SingleNodeRestore(site, RESTORE, location -> repository(sharedStore.newClient())).abort("canceled");

@@ -288,8 +288,8 @@ class RestorePlannerTest {
             }
         };
         RestoreRequest request = request(RestoreMode.FAIL_IF_EXISTS, Map.of(), "users");
-        List<RestoredTable> tables = fixture.run(FaultInjector.none(), request, control);
-        assertThat(tables).extracting(RestoredTable::status).containsExactly("failed");
+        List<TableRestoreOutcome> tables = fixture.run(FaultInjector.none(), request, control);
+        assertThat(tables).extracting(TableRestoreOutcome::status).containsExactly("failed");
         assertThat(tables.get(0).error())
                 .contains("Table 'users' exists already, so it was not restored."
                         + " To keep it, give the restored one another name with rename, or set restore_mode to"

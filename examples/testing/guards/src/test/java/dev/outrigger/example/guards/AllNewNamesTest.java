@@ -164,6 +164,6 @@ class AllNewNamesTest {
 
         assertThat(unmarked)
                 .as("only these pass on names of the host; others use libraryCheck(…) or a LibraryRegistrar")
-                .containsExactlyInAnyOrder("OpsSidecarBuilder", "HealthMonitorBuilder", "Connectivity");
+                .containsExactlyInAnyOrder("OpsSidecarBuilder", "HealthMonitorBuilder", "ConnectivityChecks");
     }
 }

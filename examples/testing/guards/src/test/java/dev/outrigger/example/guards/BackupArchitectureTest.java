@@ -43,7 +43,7 @@ class BackupArchitectureTest {
                                 "store.ObjectStore",
                                 "store.file.DirectoryStore",
                                 "store.s3.S3Store",
-                                "internal.repository.ObjectStores")
+                                "internal.repository.ObjectStoreFactory")
                         .flatMap(name -> users(type(name)))
                         .filter(outside("tool").negate())
                         .map(BackupArchitectureTest::file))

@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class ArchiveOutput {
 
     private final TarSink sink;
-    private final TarLayout layout = new TarLayout();
+    private final TarHeaderEncoder layout = new TarHeaderEncoder();
     private long rawBytes;
 
     public ArchiveOutput(TarSink sink) {
@@ -31,16 +31,16 @@ public final class ArchiveOutput {
 
     /** Ends a file with the given length. */
     public void endFile(long bytes) throws IOException {
-        sink.endEntry(counted(TarLayout.padding(bytes)));
+        sink.endEntry(counted(TarHeaderEncoder.padding(bytes)));
     }
 
     /** Ends a file with the given length, whose content and padding the sink has got in another way. */
     public void endSkippedFile(long bytes) {
-        rawBytes += bytes + TarLayout.padding(bytes).length;
+        rawBytes += bytes + TarHeaderEncoder.padding(bytes).length;
     }
 
     public ArchiveSummary finish(long entries) throws IOException {
-        byte[] end = counted(TarLayout.end());
+        byte[] end = counted(TarHeaderEncoder.end());
         return sink.finish(end, rawBytes, entries);
     }
 

@@ -76,7 +76,7 @@ record AwaitedMembers(NavigableMap<NodeAddress, String> reasons, boolean blockAl
         for (PlannedTable table : plan.tables()) {
             members.addAll(table.pendingSwaps());
             if (!table.state().isSettled()) {
-                Optional<Replicas> replicas = Replicas.of(placement, table);
+                Optional<ReplicaPlacement> replicas = ReplicaPlacement.of(placement, table);
                 if (replicas.isEmpty()) {
                     return Optional.empty();
                 }

@@ -119,7 +119,7 @@ public final class ClusterPlanner {
     private String describeMissing(PlannedTable table) {
         String pending = AwaitedMembers.names(table.pendingSwaps());
         return pending.isEmpty()
-                ? Replicas.of(placement, table)
+                ? ReplicaPlacement.of(placement, table)
                         .map(replicas -> replicas.describeMissing(table))
                         .orElse("")
                 : ", and it is not yet in place on " + pending;

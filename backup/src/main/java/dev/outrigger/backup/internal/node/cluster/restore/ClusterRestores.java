@@ -15,7 +15,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;
@@ -145,7 +145,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     }
 
     @Override
-    public Pauses pauses() {
+    public JobPauses pauses() {
         return services.queue().pauses();
     }
 

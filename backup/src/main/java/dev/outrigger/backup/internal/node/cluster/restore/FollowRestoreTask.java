@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
@@ -160,11 +160,11 @@ public final class FollowRestoreTask extends RestoreTask {
     }
 
     /** Returns the outcome of a table, with the members that are late if it is live. */
-    private RestoredTable outcome(PlannedTable table) {
+    private TableRestoreOutcome outcome(PlannedTable table) {
         List<NodeAddress> late = table.pendingSwaps().stream()
                 .filter(obstacles.reasons()::containsKey)
                 .toList();
-        return new RestoredTable(
+        return new TableRestoreOutcome(
                 table.target(),
                 table.state(),
                 late.isEmpty()
@@ -192,7 +192,7 @@ public final class FollowRestoreTask extends RestoreTask {
 
     /** The plan of a restore that ends early stays until all members have done their part. Then the reconciler removes it. */
     @Override
-    protected void release(RestorePlan plan, List<RestoredTable> tables) throws IOException {
+    protected void release(RestorePlan plan, List<TableRestoreOutcome> tables) throws IOException {
         if (isDone) {
             super.release(plan, tables);
         }
@@ -216,7 +216,9 @@ public final class FollowRestoreTask extends RestoreTask {
                 int staged = table.members().values().stream()
                         .mapToInt(progress -> progress.staged().size())
                         .sum();
-                int wanted = Replicas.of(placement, table).map(Replicas::count).orElse(staged);
+                int wanted = ReplicaPlacement.of(placement, table)
+                        .map(ReplicaPlacement::count)
+                        .orElse(staged);
                 int all = table.state().isSettled() ? staged : Math.max(staged, wanted);
                 done += staged;
                 total += all;
@@ -233,7 +235,7 @@ public final class FollowRestoreTask extends RestoreTask {
                     .findFirst();
             if (staging.isPresent()) {
                 return "table " + staging.get().target()
-                        + Replicas.of(placement, staging.get())
+                        + ReplicaPlacement.of(placement, staging.get())
                                 .map(replicas -> replicas.describeMissing(staging.get()))
                                 .orElse("");
             }

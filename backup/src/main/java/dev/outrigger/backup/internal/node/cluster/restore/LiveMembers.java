@@ -52,7 +52,7 @@ record LiveMembers(ShardPlacement placement, Set<NodeAddress> members) {
     Set<NodeAddress> participants(RestorePlan plan) {
         Set<NodeAddress> all = new HashSet<>(members);
         for (PlannedTable table : plan.tables()) {
-            Replicas.of(placement, table)
+            ReplicaPlacement.of(placement, table)
                     .ifPresent(replicas -> replicas.members().values().forEach(all::addAll));
         }
         return all;

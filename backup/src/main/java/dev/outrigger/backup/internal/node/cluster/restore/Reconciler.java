@@ -19,7 +19,7 @@ import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -98,7 +98,7 @@ public final class Reconciler {
                 errorPrefix,
                 plans,
                 node,
-                table -> Replicas.of(placement, table)
+                table -> ReplicaPlacement.of(placement, table)
                         .map(replicas -> replicas.shardsOf(placement.self()))
                         .orElse(Set.of()));
     }
@@ -131,7 +131,7 @@ public final class Reconciler {
         }
 
         /** Returns where the work of this node records that it pauses the host. */
-        Pauses pauses();
+        JobPauses pauses();
 
         /** Tells whether this node is storing the plan or recording the job of a restore. */
         boolean isBeingSubmitted(RestoreId restore);
@@ -241,7 +241,8 @@ public final class Reconciler {
     /** Puts a table in place. Records the host's pause under the id of the restore, since only the coordinator has a job for it. */
     private void swap(Staging key, JobControl control) throws Exception {
         new HostPauseRecorder(
-                        node.pauses(), new Pauses.Job("restore", key.restore().value()))
+                        node.pauses(),
+                        new JobPauses.Job("restore", key.restore().value()))
                 .runJob(() -> {
                     memberRestore.swap(key, control);
                     return true;
@@ -249,7 +250,7 @@ public final class Reconciler {
     }
 
     private void stage(RestorePlan plan, PlannedTable table, Staging key) throws IOException {
-        Optional<Replicas> replicas = Replicas.of(placement, table);
+        Optional<ReplicaPlacement> replicas = ReplicaPlacement.of(placement, table);
         if (replicas.isEmpty()) {
             return; // The placement is unknown now.
         }

@@ -23,7 +23,7 @@ class TarHeaderReaderTest {
     @ValueSource(longs = {0, 1, 8192, TarHeader.MAX_FILE_BYTES})
     void whatWeWriteForAShortNameIsReadOffOneBlock(long bytes) throws Exception {
         for (String name : new String[] {"a", "000/000001.dat", "n".repeat(TarHeader.MAX_NAME_BYTES)}) {
-            byte[] block = new TarLayout().header(name, bytes);
+            byte[] block = new TarHeaderEncoder().header(name, bytes);
 
             assertThat(new TarHeader(block).isPlain()).as(name).isTrue();
             assertThat(new TarHeader(block).plainEntry()).isEqualTo(byLibrary(block));
@@ -78,11 +78,11 @@ class TarHeaderReaderTest {
     @Test
     void eachEntryIsFoundAfterThePreviousContent() throws Exception {
         DecompressedInput raw = raw(
-                new TarLayout().header("a", 5),
+                new TarHeaderEncoder().header("a", 5),
                 new byte[512],
-                new TarLayout().header("n".repeat(300), 512),
+                new TarHeaderEncoder().header("n".repeat(300), 512),
                 new byte[512],
-                new TarLayout().header("c", 0));
+                new TarHeaderEncoder().header("c", 0));
         TarHeaderReader entries = new TarHeaderReader(raw);
 
         assertThat(entries.next()).isEqualTo(new TarEntry("a", false, 5));
@@ -95,7 +95,7 @@ class TarHeaderReaderTest {
 
     @Test
     void aHeaderWithoutAnEntryIsRefused() throws Exception {
-        byte[] named = new TarLayout().header("n".repeat(300), 0);
+        byte[] named = new TarHeaderEncoder().header("n".repeat(300), 0);
         byte[] about = Arrays.copyOf(named, named.length - TarHeader.BYTES);
 
         assertThatThrownBy(() -> entries(about).next())

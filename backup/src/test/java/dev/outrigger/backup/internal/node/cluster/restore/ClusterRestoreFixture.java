@@ -22,7 +22,7 @@ import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.health.internal.Pauses;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.net.URI;
@@ -277,8 +277,8 @@ public final class ClusterRestoreFixture {
         }
 
         @Override
-        public Pauses pauses() {
-            return new Pauses();
+        public JobPauses pauses() {
+            return new JobPauses();
         }
 
         @Override

@@ -15,7 +15,7 @@ import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.operation.restore.RestoredTable;
+import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
@@ -148,7 +148,7 @@ class StalePlanTest {
             n2.reconcile();
         }
         RestorePlan plan = fixture.plan().orElseThrow();
-        assertThat(plan.outcome()).extracting(RestoredTable::name).containsExactly(ORDERS, USERS);
+        assertThat(plan.outcome()).extracting(TableRestoreOutcome::name).containsExactly(ORDERS, USERS);
         assertThat(plan.table(USERS).orElseThrow().hasPendingSwap(N3)).isTrue();
         assertThat(ClusterProgress.of(plan, n1).isDone()).isFalse();
         fixture.members.get(N3).start(FaultInjector.none());

@@ -1,0 +1,95 @@
+package dev.outrigger.backup.internal.node;
+
+import dev.outrigger.backup.internal.job.queue.FileTaskStore;
+import dev.outrigger.backup.internal.job.queue.TaskStore;
+import dev.outrigger.backup.internal.job.queue.TaskStoreException;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.internal.operation.restore.FilePlanStore;
+import dev.outrigger.backup.internal.operation.restore.MonitoredPlanStore;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.log.LogQueue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The persistent state of jobs: task records and the plans of restores.
+ *
+ * @param plans stores the plans, in files or in a store of the host, which is not closed
+ * @param replacement stores what the node has found out since the directory was new
+ * @param toolRestores stores what the node has learned of restores by the backup tool
+ */
+public record JobStateStores(
+        TaskStore tasks, MonitoredPlanStore plans, ReplacementStateFile replacement, ToolRestores toolRestores)
+        implements AutoCloseable {
+
+    /** The directory for the parts of large uploads, below the state directory. */
+    public static final String PARTS = "parts";
+
+    private static final String TASKS = "tasks";
+    private static final String PLANS = "plans";
+
+    /** Returns the directories below the state directory. */
+    public static List<Path> directories(Path state) {
+        return List.of(state.resolve(TASKS), state.resolve(PLANS), state.resolve(PARTS));
+    }
+
+    /**
+     * Opens the stores below a directory. Only one process can have them open.
+     *
+     * @param hostPlans the plan store of the host, if it has its own
+     * @param now recorded if the directory is new
+     * @throws IOException if a store cannot be opened, or another process uses it
+     */
+    public static JobStateStores open(Path state, Optional<PlanStore> hostPlans, Instant now) throws IOException {
+        // Before the store of tasks has its first file, so that a crash does not make a new directory look used.
+        Optional<ReplacementStateFile> created =
+                isUsed(state.resolve(TASKS)) ? Optional.empty() : Optional.of(ReplacementStateFile.create(state, now));
+        TaskStore tasks = openTasks(state.resolve(TASKS));
+        try {
+            PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
+            return new JobStateStores(
+                    tasks,
+                    new MonitoredPlanStore(plans),
+                    created.orElseGet(() -> ReplacementStateFile.open(state)),
+                    ToolRestores.open(state));
+        } catch (IOException | RuntimeException e) {
+            tasks.close();
+            throw e;
+        }
+    }
+
+    /** Tells whether a node has used the task directory before. Every release leaves at least a lock file there. */
+    private static boolean isUsed(Path tasks) {
+        try (Stream<Path> files = Files.list(tasks)) {
+            return files.findAny().isPresent();
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            return true; // Opening the store fails too, and tells why.
+        }
+    }
+
+    /** Converts a failure to an {@link IOException}, because the host cannot catch an exception from a package that is not exported. */
+    private static TaskStore openTasks(Path directory) throws IOException {
+        try {
+            return FileTaskStore.open(directory);
+        } catch (TaskStoreException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Also flushes the log, because this is the last step of closing the backups, even after a failed start. */
+    @Override
+    public void close() {
+        tasks.close();
+        plans.close();
+        LogQueue.flush();
+    }
+}
