@@ -580,6 +580,7 @@
                         <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
                         <systemPropertyVariables>
                             <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
+                            <junit.jupiter.tempdir.factory.default>dev.outrigger.testing.MemoryTempDirectories</junit.jupiter.tempdir.factory.default>
                         </systemPropertyVariables>
                         <environmentVariables>
                             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>

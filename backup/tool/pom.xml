@@ -221,6 +221,7 @@
                                 <include>**/*IT.java</include>
                             </includes>
                             <groups>jar</groups>
+                            <forkCount>${forkCount}</forkCount>
                             <skipITs>${skipTests}</skipITs>
                             <systemPropertyVariables>
                                 <tool.jar>${tool.jar}</tool.jar>

@@ -252,6 +252,7 @@
                                 <include>**/*IT.java</include>
                             </includes>
                             <groups>jar</groups>
+                            <forkCount>${forkCount}</forkCount>
                             <skipITs>${skipTests}</skipITs>
                             <systemPropertyVariables>
                                 <agent.jar>${project.build.directory}/${project.build.finalName}.jar</agent.jar>

@@ -4,24 +4,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.Set;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * Puts a {@code @TempDir} into memory if the system has a suitable file system, so that a sync costs nothing. Slow tests and stress tests
- * stay on the disk, because they may write gigabytes. Any other test that needs a disk names {@link RealTempDirectories} as its factory.
+ * Puts a {@code @TempDir} into memory if the system has a suitable file system, so that a sync costs nothing. That applies only to unit
+ * tests, since the others should meet a real disk and may write gigabytes. A unit test that needs a disk names {@link RealTempDirectories} as its factory.
  */
 public final class MemoryTempDirectories implements TempDirFactory {
 
-    private static final Set<String> TAGS_ON_DISK = Set.of("slow", "stress");
     private static final long MIN_FREE_BYTES = 2L << 30;
     private static final boolean SUITABLE = isSuitable(TestFiles.MEMORY);
 
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {
-        return SUITABLE && Collections.disjoint(extension.getTags(), TAGS_ON_DISK)
+        return SUITABLE && Collections.disjoint(extension.getTags(), TestDefaults.HEAVY_TAGS)
                 ? TestFiles.directoryInMemory("junit-").toRealPath()
                 : new RealTempDirectories().createTempDirectory(element, extension);
     }
