@@ -22,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +93,7 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
+    @Tag("integration")
     void allMembersWaitBeyondTheMemberTimeoutAndALaterBackupWaitsForThem() throws Exception {
         String backup = backUp();
         String restore = restoreBehind(backup);
@@ -111,6 +113,7 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
+    @Tag("integration")
     void aTableWhoseBackupFailsIsLeftAloneUntilTheRequestIsRepeated() throws Exception {
         String backup = backUp();
         String restore = restoreBehind(backup);
@@ -196,6 +199,7 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
+    @Tag("integration")
     void aSilentCoordinatorReleasesTheRestoreAndCannotFinishItsBackup() throws Exception {
         String backup = backUp();
         n1.close();

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a later backup asks of its store, from the operator's request until its lock is removed. */
+@Tag("integration")
 class LaterBackupTest {
 
     private static final String BUCKET = "s3://backups/kv";

@@ -7,10 +7,12 @@ import dev.outrigger.testing.ChildJvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In a container with a read-only file system, a process has no temporary directory for the native library of zstd. */
+@Tag("integration")
 class WithoutTemporaryDirectoryTest {
 
     @TempDir

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class KeystoreTamperingTest {
     }
 
     @Test
+    @Tag("integration")
     void everyChangedByteIsDetected() throws IOException {
         for (int i = 0; i < good.length; i++) {
             byte[] changed = good.clone();
@@ -52,6 +54,7 @@ class KeystoreTamperingTest {
     }
 
     @Test
+    @Tag("integration")
     void everyTruncationIsDetected() throws IOException {
         for (int length = 0; length < good.length; length++) {
             assertRefused(Arrays.copyOf(good, length), "first " + length + " bytes");

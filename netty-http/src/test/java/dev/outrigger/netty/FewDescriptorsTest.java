@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The clients of the host, or a leak, have used up the file descriptors of the process. */
 @EnabledOnOs(OS.LINUX) // It lowers the limit of descriptors with sh.
+@Tag("integration")
 class FewDescriptorsTest {
 
     private static final List<String> PROBES =

@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process that replaces a table again and again. Until then no other one can open the tables. */
 @NeedsUnix("DirectoryTables")
+@Tag("integration")
 class KilledHostTest {
 
     @TempDir

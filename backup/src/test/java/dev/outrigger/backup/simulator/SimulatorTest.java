@@ -117,6 +117,7 @@ class SimulatorTest {
     }
 
     @Test
+    @Tag("integration")
     void aSeedRepeatsItsHistory() throws IOException {
         for (long seed = 0; seed < 20; seed++) {
             assertThat(play(seed).history()).isEqualTo(play(seed).history()).hasSizeGreaterThan(30);
@@ -140,11 +141,13 @@ class SimulatorTest {
                 " 35 | This node cannot restore or test the backup",
                 " 26 | it has the earlier content"
             })
+    @Tag("integration")
     void aHistoryWithARareEventLosesNothing(long seed, String event) throws IOException {
         assertThat(history(seed)).anyMatch(line -> line.contains(event));
     }
 
     @Test
+    @Tag("integration")
     void aManifestWhoseTemporaryNameIsRemovedEarlyLosesNothing() throws IOException {
         assertThat(play(50).history()).anyMatch(line -> line.contains("has lost its temporary name"));
     }

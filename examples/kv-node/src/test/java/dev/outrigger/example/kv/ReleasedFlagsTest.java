@@ -6,6 +6,7 @@ import dev.outrigger.testing.FlagFacts;
 import dev.outrigger.testing.ReleasedFacts;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ final class ReleasedFlagsTest {
     }
 
     @Test
+    @Tag("integration")
     void thePasswordOfTheKeystoreMayComeFromTheEnvironment(@TempDir Path directory) {
         try (NodeProcess node = NodeProcess.startWith(directory, "KV_KEYSTORE_PASSWORD=password")) {
             assertThat(node.get("/api/v1/secrets").statusCode())

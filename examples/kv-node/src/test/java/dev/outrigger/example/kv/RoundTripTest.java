@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ final class RoundTripTest {
     }
 
     @Test
+    @Tag("integration")
     void aNodeGetsItsTablesBackFromABucket() {
         try (S3Server server = S3Server.start();
                 BackupLocation location = new BucketLocation(server, "kv")) {

@@ -231,6 +231,7 @@ class FaultyBackupSourceTest {
     }
 
     @Test
+    @Tag("integration")
     void aTableWithMoreShardsThanAManifestCanListFailsBeforeAnyWrite() throws Exception {
         ShardSnapshot[] shards =
                 IntStream.range(0, 120_000).mapToObj(id -> shard(id)).toArray(ShardSnapshot[]::new);

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class OverlappingTablesTest {
         "TOGETHER, 16, 4, true, 16",
         "PAUSING, 4, 1, true, 16"
     })
+    @Tag("integration")
     void manyShardsWaitAtOnceWhileFewAreRead(Kind kind, int tables, int shards, boolean incremental, int maxRounds)
             throws Exception {
         SmallTables host = new SmallTables(kind, tables, shards);

@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +162,7 @@ class RetentionTest {
 
     /** Random histories. After each collection the two copies of each table exist that existed before. */
     @Test
+    @Tag("integration")
     void twoCopiesOfEachTableSurviveAnyHistory() {
         for (int seed = 0; seed < 20_000; seed++) {
             Random random = new Random(seed);

@@ -81,13 +81,12 @@ final class ReleasedDataTest {
                 .map(name -> name.replace(".json", ""))
                 .toList();
         boolean knowsReplacements = Files.exists(sample.state().resolve("replacement.json"));
-        start("--keystore-password-file=" + passwordFile(PASSWORD));
+        start();
 
         assertKeys(600);
         assertThat(admin.get("/api/v1/replacement").body())
                 .as("an upgraded node is no replacement")
                 .contains("{\"replacement\":null,\"state\":" + (knowsReplacements ? "{" : "null}"));
-        assertThat(admin.get("/api/v1/secrets").body()).contains(GREETING.value(), ACCESS_KEY.value());
         assertThat(jobs)
                 .hasSize(6)
                 .allSatisfy(
@@ -250,6 +249,16 @@ final class ReleasedDataTest {
         return ReleaseSample.files(found).stream()
                 .map(job -> sample.state().resolve("tasks").resolve(job.getFileName()))
                 .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    @Tag("integration")
+    void aNodeListsTheSecrets(String release) throws Exception {
+        sample = ReleaseSample.unpack(release, "kv", directory);
+        start("--keystore-password-file=" + passwordFile(PASSWORD));
+
+        assertThat(admin.get("/api/v1/secrets").body()).contains(GREETING.value(), ACCESS_KEY.value());
     }
 
     /** One test reads and changes, because each opening of a released keystore takes seconds. */
