@@ -48,7 +48,7 @@ import dev.outrigger.backup.internal.operation.replacement.ReplacementCheck;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
@@ -144,7 +144,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final RestoreService restores;
     private final StoredBackupService storedBackups;
     private final DroppedTableService droppedTables;
-    private final BackupPolicies policies;
+    private final ConfiguredPolicies policies;
     private final Set<Location> roots;
     private final BackupScheduler scheduler;
     private final JobServices services;

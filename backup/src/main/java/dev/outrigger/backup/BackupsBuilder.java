@@ -20,7 +20,7 @@ import dev.outrigger.backup.internal.node.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.PeerAccess;
@@ -83,7 +83,7 @@ public final class BackupsBuilder {
     Optional<WriterName> writer = Optional.empty();
     final List<Location> roots = new ArrayList<>();
     final Map<String, HostTaskType> hostTasks = new LinkedHashMap<>();
-    BackupPolicies policies = new BackupPolicies(List.of());
+    ConfiguredPolicies policies = new ConfiguredPolicies(List.of());
     private final OperatorPolicy operatorPolicy = new OperatorPolicy();
     final List<Location> onlyRead = new ArrayList<>();
     private S3Settings s3 = S3Settings.builder().build();
@@ -497,7 +497,7 @@ public final class BackupsBuilder {
     public BackupsBuilder policy(BackupPolicy policy) {
         List<BackupPolicy> more = new ArrayList<>(policies.policies());
         more.add(requireNonNull(policy, "policy"));
-        policies = new BackupPolicies(more);
+        policies = new ConfiguredPolicies(more);
         return this;
     }
 

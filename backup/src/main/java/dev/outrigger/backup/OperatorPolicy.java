@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -106,9 +106,9 @@ final class OperatorPolicy {
      *
      * @throws IllegalArgumentException if it is not clear which location is meant, or the values do not fit together
      */
-    BackupPolicies applyTo(List<BackupPolicy> ofHost, List<Location> roots) {
+    ConfiguredPolicies applyTo(List<BackupPolicy> ofHost, List<Location> roots) {
         if (isEmpty()) {
-            return new BackupPolicies(ofHost, paused, Optional.empty());
+            return new ConfiguredPolicies(ofHost, paused, Optional.empty());
         }
         String names = String.join(", ", given);
         if (ofHost.size() > 1) {
@@ -133,7 +133,7 @@ final class OperatorPolicy {
         BackupPolicy policy = change(code, where);
         ForgottenSettingGuard keeping = new ForgottenSettingGuard(policy, code, KeepSetting.among(given));
         try {
-            return new BackupPolicies(List.of(policy), paused, Optional.of(keeping));
+            return new ConfiguredPolicies(List.of(policy), paused, Optional.of(keeping));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     e.getMessage() + ". Set backup-at, backup-every or backup-keep-last, or backup-keep-for=none", e);

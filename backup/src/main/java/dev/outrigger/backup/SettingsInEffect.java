@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.base.calendar.CronExpression;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.Location;
@@ -30,7 +30,7 @@ final class SettingsInEffect {
     private final Set<Location> roots;
     private final Set<Location> onlyRead;
     private final S3Settings s3;
-    private final BackupPolicies policies;
+    private final ConfiguredPolicies policies;
     private final KeysInEffect keys;
     private final boolean waitForRestore;
     private final OptionalLong bytesPerSecond;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.settings.Settings;
@@ -184,7 +184,7 @@ class OperatorPolicyTest {
         host.advance(ofDays(3));
 
         assertThat(host.node.get("/jobs/" + host.operator.run("/gc").string("id")))
-                .contains(BackupPolicies.PAUSED);
+                .contains(ConfiguredPolicies.PAUSED);
         assertThat(host.backups()).containsOnly("b1", "b2");
         assertThat(host.operator.listed("retention").get("b1")).startsWith("stays while backups are paused");
         assertThat(host.node.jobs("scrub")).isEmpty();

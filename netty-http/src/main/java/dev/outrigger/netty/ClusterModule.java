@@ -1,13 +1,13 @@
 package dev.outrigger.netty;
 
 import dev.outrigger.cluster.ClusterState;
-import dev.outrigger.cluster.internal.CallTracker;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.ClusterHealthCheck;
 import dev.outrigger.cluster.internal.ClusterHealthLog;
 import dev.outrigger.cluster.internal.ConnectivityChecks;
 import dev.outrigger.cluster.internal.LocalShards;
 import dev.outrigger.cluster.internal.MemberRow;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 final class ClusterModule {
 
     static final CheckOptions SHARD_METRICS =
-            CheckOptions.readiness().interval(Duration.ofSeconds(5)).timeout(CallTracker.TIMEOUT);
+            CheckOptions.readiness().interval(Duration.ofSeconds(5)).timeout(ProviderCallTracker.TIMEOUT);
 
     private final ProblemTimes problemTimes;
     private final ConnectivityChecks connectivity;
@@ -65,7 +65,7 @@ final class ClusterModule {
             ShardProvider shards = monitor.shardProvider().get();
             Callable<RestartSafety> shardSafety =
                     RestartSafety.reader(shards, () -> monitor.report().started());
-            CallTracker shardCalls = new CallTracker(config.nanoTime);
+            ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
             boolean singleNode = config.singleNode.orElse(false);
             routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, shardCalls, lane, loop));
             ShardMetrics shardMetrics = new ShardMetrics(shardSafety, shardCalls, () -> singleNode, config.nanoTime);
@@ -86,7 +86,7 @@ final class ClusterModule {
         ShardProvider shards = monitor.shardProvider().orElseGet(() -> ShardProvider.of(0, List::of));
         Callable<RestartSafety> shardSafety =
                 RestartSafety.reader(shards, () -> monitor.report().started());
-        CallTracker shardCalls = new CallTracker(config.nanoTime);
+        ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
         routes.addAll(new ClusterRoutes(
                         cluster.provider(), cluster.calls(), shards, shardSafety, shardCalls, this::health, lane, loop)
                 .routes(leave.orElseThrow(), config.enabledRoutes));

@@ -3,9 +3,9 @@ package dev.outrigger.netty;
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.cluster.PeerCredentials;
-import dev.outrigger.cluster.internal.CallTracker;
 import dev.outrigger.cluster.internal.ClusterStateCheck;
 import dev.outrigger.cluster.internal.ConnectivityChecks;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -99,7 +99,7 @@ final class SidecarConfig {
     }
 
     /** The cluster that the node is in, and the readiness check that polls its state. */
-    record ClusterMembership(ClusterProvider provider, CallTracker calls, ClusterStateCheck stateCheck) {}
+    record ClusterMembership(ClusterProvider provider, ProviderCallTracker calls, ClusterStateCheck stateCheck) {}
 
     static InetSocketAddress resolve(String host, int port) {
         if (port < 0 || port > 65_535) {
@@ -168,7 +168,7 @@ final class SidecarConfig {
     }
 
     void joinCluster(ClusterProvider provider) {
-        CallTracker calls = new CallTracker(() -> nanoTime.getAsLong()); // The clock may be set later.
+        ProviderCallTracker calls = new ProviderCallTracker(() -> nanoTime.getAsLong()); // The clock may be set later.
         ClusterStateCheck stateCheck = new ClusterStateCheck(provider, calls);
         health.libraryCheck(ClusterStateCheck.NAME, ClusterStateCheck.OPTIONS, stateCheck);
         health.memberUp(stateCheck::isSelfUp);

@@ -33,10 +33,10 @@ public final class ClusterStateCheck implements HealthCheck {
     public static final CheckOptions OPTIONS = CheckOptions.readiness()
             .scope(CheckScope.CLUSTER)
             .interval(Duration.ofSeconds(1))
-            .timeout(CallTracker.TIMEOUT);
+            .timeout(ProviderCallTracker.TIMEOUT);
 
     private final ClusterProvider provider;
-    private final CallTracker calls;
+    private final ProviderCallTracker calls;
 
     /** Set before the first call of the check. */
     private volatile Consumer<ClusterState> listener = state -> {};
@@ -53,7 +53,7 @@ public final class ClusterStateCheck implements HealthCheck {
     /**
      * @param calls tracks all calls of the provider
      */
-    public ClusterStateCheck(ClusterProvider provider, CallTracker calls) {
+    public ClusterStateCheck(ClusterProvider provider, ProviderCallTracker calls) {
         this.provider = provider;
         this.calls = calls;
     }

@@ -57,7 +57,7 @@ public final class ConnectivityChecks {
         this.monitor = monitor;
     }
 
-    private record Peer(String address, URI opsUrl, PeerCheck summary, InformationalCheck check) {}
+    private record Peer(String address, URI opsUrl, PeerSummaryCheck summary, InformationalCheck check) {}
 
     /**
      * Registers a required probe as a readiness check of the node. Does nothing for other probes.
@@ -172,7 +172,7 @@ public final class ConnectivityChecks {
     }
 
     private Peer newPeer(String name, URI url) {
-        PeerCheck check = new PeerCheck(new PeerCheckClient(url, credentials.tls()), credentials);
+        PeerSummaryCheck check = new PeerSummaryCheck(new PeerCheckClient(url, credentials.tls()), credentials);
         return new Peer(name, url, check, monitor.startBackgroundCheck(name, PEER_OPTIONS, check));
     }
 }

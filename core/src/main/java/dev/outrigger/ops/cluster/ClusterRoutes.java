@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ClusterState;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.cluster.internal.CallTracker;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberRow;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.internal.BuiltInReason;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.JsonBody;
@@ -82,10 +82,10 @@ public final class ClusterRoutes {
      */
     public ClusterRoutes(
             ClusterProvider provider,
-            CallTracker calls,
+            ProviderCallTracker calls,
             ShardProvider shards,
             Callable<RestartSafety> shardSafety,
-            CallTracker shardCalls,
+            ProviderCallTracker shardCalls,
             Supplier<Optional<ClusterHealth>> health,
             LaneExecutor lane,
             EventLoopScheduler loop) {

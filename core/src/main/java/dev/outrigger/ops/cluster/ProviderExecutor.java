@@ -1,6 +1,6 @@
 package dev.outrigger.ops.cluster;
 
-import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.log.Log;
@@ -27,7 +27,7 @@ final class ProviderExecutor {
     private static final int RETRY_SECONDS = 3;
 
     private final String provider;
-    private final CallTracker callTracker;
+    private final ProviderCallTracker callTracker;
     private final LaneExecutor lane;
     private final EventLoopScheduler loop;
 
@@ -44,7 +44,7 @@ final class ProviderExecutor {
      * @param provider the name of the provider in error messages, such as {@code cluster}
      * @param callTracker tracks all calls of the provider, including those of others
      */
-    ProviderExecutor(String provider, CallTracker callTracker, LaneExecutor lane, EventLoopScheduler loop) {
+    ProviderExecutor(String provider, ProviderCallTracker callTracker, LaneExecutor lane, EventLoopScheduler loop) {
         this.provider = provider;
         this.callTracker = callTracker;
         this.lane = lane;
@@ -61,7 +61,7 @@ final class ProviderExecutor {
     <T> CompletionStage<T> submit(Callable<T> callable) {
         Call<T> call = new Call<>(callable, new CompletableFuture<>());
         if (enqueue(call)) {
-            loop.schedule(() -> call.result().completeExceptionally(notResponding()), CallTracker.TIMEOUT);
+            loop.schedule(() -> call.result().completeExceptionally(notResponding()), ProviderCallTracker.TIMEOUT);
         } else {
             call.result().completeExceptionally(notResponding());
         }
@@ -85,7 +85,7 @@ final class ProviderExecutor {
             return true;
         }
         try {
-            loop.schedule(() -> markOverdue(next), CallTracker.TIMEOUT);
+            loop.schedule(() -> markOverdue(next), ProviderCallTracker.TIMEOUT);
             lane.execute(() -> run(next));
             return true;
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {

@@ -1,6 +1,6 @@
 package dev.outrigger.ops.cluster;
 
-import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Request;
@@ -35,7 +35,7 @@ public final class RestartSafetyRoute {
             ShardProvider shards,
             Callable<RestartSafety> shardSafety,
             boolean singleNode,
-            CallTracker shardCalls,
+            ProviderCallTracker shardCalls,
             LaneExecutor lane,
             EventLoopScheduler loop) {
         ProviderExecutor executor = new ProviderExecutor("shards'", shardCalls, lane, loop);

@@ -1,6 +1,6 @@
 package dev.outrigger.ops.cluster;
 
-import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.internal.ShardObserver;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
@@ -27,7 +27,7 @@ public final class ShardMetrics {
 
     private final ShardChanges changes = new ShardChanges();
     private final Callable<RestartSafety> shardSafety;
-    private final CallTracker calls;
+    private final ProviderCallTracker calls;
     private final BooleanSupplier onlyMember;
     private final LongSupplier nanoTime;
 
@@ -39,7 +39,10 @@ public final class ShardMetrics {
      * @param onlyMember returns whether there is no other node
      */
     public ShardMetrics(
-            Callable<RestartSafety> shardSafety, CallTracker calls, BooleanSupplier onlyMember, LongSupplier nanoTime) {
+            Callable<RestartSafety> shardSafety,
+            ProviderCallTracker calls,
+            BooleanSupplier onlyMember,
+            LongSupplier nanoTime) {
         this.shardSafety = shardSafety;
         this.calls = calls;
         this.onlyMember = onlyMember;

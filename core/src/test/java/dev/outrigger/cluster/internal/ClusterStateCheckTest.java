@@ -27,7 +27,7 @@ class ClusterStateCheckTest {
     private static final Member PEER = Member.of("b:1", 2, MemberStatus.UP);
 
     private final ManualClock clock = new ManualClock();
-    private final CallTracker callTracker = new CallTracker(clock);
+    private final ProviderCallTracker callTracker = new ProviderCallTracker(clock);
     private final FakeProvider provider = new FakeProvider();
     private final ClusterStateCheck stateCheck = new ClusterStateCheck(provider, callTracker);
 
@@ -66,7 +66,7 @@ class ClusterStateCheckTest {
     @Test
     void aProviderWithAnOverdueCallIsNotCalled() throws Exception {
         HealthStatus status = callTracker.call(() -> {
-            clock.advance(CallTracker.TIMEOUT);
+            clock.advance(ProviderCallTracker.TIMEOUT);
             return stateCheck.check().status();
         });
         assertThat(status).isEqualTo(HealthStatus.UNHEALTHY);

@@ -2,7 +2,7 @@ package dev.outrigger.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.ops.ManualLaneExecutor;
@@ -25,7 +25,7 @@ class ProviderExecutorTest {
     private final ManualClock clock = new ManualClock();
     private final ManualScheduler loop = new ManualScheduler(clock);
     private final ManualLaneExecutor lane = new ManualLaneExecutor();
-    private final CallTracker callTracker = new CallTracker(clock);
+    private final ProviderCallTracker callTracker = new ProviderCallTracker(clock);
     private final ProviderExecutor providerExecutor = new ProviderExecutor("cluster", callTracker, lane, loop);
 
     @Test

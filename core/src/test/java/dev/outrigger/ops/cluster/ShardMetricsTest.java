@@ -3,7 +3,7 @@ package dev.outrigger.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.cluster.internal.CallTracker;
+import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.metrics.internal.ExpositionFormat;
@@ -30,7 +30,10 @@ class ShardMetricsTest {
                     .map(id -> ShardState.unreplicated(id, ShardStatus.HEALTHY))
                     .toList());
     private final ShardMetrics metrics = new ShardMetrics(
-            RestartSafety.reader(provider, () -> true), new CallTracker(nanos::get), onlyMember::get, nanos::get);
+            RestartSafety.reader(provider, () -> true),
+            new ProviderCallTracker(nanos::get),
+            onlyMember::get,
+            nanos::get);
 
     @Test
     void shardsThatComeAndGoAreCounted() {

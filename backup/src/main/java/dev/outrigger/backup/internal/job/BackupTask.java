@@ -74,7 +74,7 @@ public final class BackupTask extends JobAttempt {
 
     @Override
     protected TaskResult attempt() throws IOException, RejectedRequestException, TaskFailure {
-        SavedOutcome.clear(control);
+        SavedAttemptData.clear(control);
         if (whyLate.isPresent() && !control.isCanceled()) {
             TaskFailure late = TaskFailure.terminal(whyLate.get());
             cleanUp(late);
@@ -85,7 +85,7 @@ public final class BackupTask extends JobAttempt {
                 new RestoreSpaceForecast(services, control.task().id()).addWarning(write(snapshots));
         BackupResult result = BackupResult.of(outcome, control.task().id(), snapshots.statistics());
         if (outcome.outcome() == JobOutcome.FAILED) {
-            throw failed(SavedOutcome.ended(result.encode()), describeFailure(outcome));
+            throw failed(SavedAttemptData.ended(result.encode()), describeFailure(outcome));
         }
         LOG.info(
                 "Backup {} at {} has ended: {}",
@@ -127,7 +127,7 @@ public final class BackupTask extends JobAttempt {
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())
                     : outcome;
         } catch (BackupConflictException e) {
-            throw failed(SavedOutcome.conflict(), String.valueOf(e.getMessage()));
+            throw failed(SavedAttemptData.conflict(), String.valueOf(e.getMessage()));
         } catch (StoreException e) {
             // After an OutOfMemoryError the snapshots are closed, to free their lists of files.
             waits = !(e.getCause() instanceof OutOfMemoryError) && !isFinal(e);
@@ -178,7 +178,7 @@ public final class BackupTask extends JobAttempt {
             return failed("{}", cause + " To save the present data, request a new backup.");
         }
         new BackupService(services, writer).submitAgain(request);
-        control.save(SavedOutcome.begunAgain());
+        control.save(SavedAttemptData.begunAgain());
         return TaskFailure.terminal(cause + " A new job takes its place, so there is nothing to do.");
     }
 

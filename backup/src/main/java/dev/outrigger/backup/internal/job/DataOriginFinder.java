@@ -34,7 +34,7 @@ public record DataOriginFinder(
                 .filter(job ->
                         job.state() != TaskState.FAILED && !job.updatedAt().isBefore(backedUp))
                 .sorted(Comparator.comparing(Task::updatedAt).reversed())
-                .flatMap(job -> RestoreResult.read(SavedOutcome.resultOf(job)).stream())
+                .flatMap(job -> RestoreResult.read(SavedAttemptData.resultOf(job)).stream())
                 .findFirst()
                 .flatMap(RestoreResult::backup);
     }

@@ -12,7 +12,7 @@ import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.context.RestoreContext;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ public record JobServices(
         RestoreContext restore,
         Repositories repositories,
         TaskQueue queue,
-        BackupPolicies policies,
+        ConfiguredPolicies policies,
         BackupMetrics metrics,
         RestoreReadinessGate restoreGate,
         BackupRestoreOrder order,

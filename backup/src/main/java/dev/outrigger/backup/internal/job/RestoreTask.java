@@ -48,7 +48,7 @@ public abstract class RestoreTask extends JobAttempt {
         super(services, control);
         this.restore = new RestoreId(control.task().payload());
         this.plans = services.plans();
-        this.warnings = new LinkedHashSet<>(SavedOutcome.of(control.task()).restoreWarnings());
+        this.warnings = new LinkedHashSet<>(SavedAttemptData.of(control.task()).restoreWarnings());
     }
 
     /** Records a job for a restore whose plan is stored. */
@@ -80,7 +80,7 @@ public abstract class RestoreTask extends JobAttempt {
     protected final void warn(String warning) {
         String shown = warnings.size() < RestorePlanner.MAX_REMOVALS ? warning : "The log has more warnings.";
         if (!warnings.contains(warning) && warnings.add(shown)) {
-            control.save(SavedOutcome.warned(warnings));
+            control.save(SavedAttemptData.warned(warnings));
         }
     }
 
@@ -122,7 +122,7 @@ public abstract class RestoreTask extends JobAttempt {
                 TableResults.ofRestore(tables, outcome(tables).label()),
                 Optional.of(new BackupReference(plan.backup(), plan.location())),
                 List.copyOf(warnings));
-        control.save(SavedOutcome.ended(result.encode()));
+        control.save(SavedAttemptData.ended(result.encode()));
         recorded = Optional.of(result);
         release(plan, tables);
         return finish(result);
@@ -216,10 +216,11 @@ public abstract class RestoreTask extends JobAttempt {
         if (recorded.isPresent()) {
             return finish(recorded.get());
         }
-        return completeOrFail(RestoreResult.read(SavedOutcome.of(control.task()).result())
-                .orElseThrow(() -> TaskFailure.terminal(
-                        "The record of this restore's progress is gone or unreadable, so the job cannot continue."
-                                + " Check the tables, and request the restore again.")));
+        return completeOrFail(
+                RestoreResult.read(SavedAttemptData.of(control.task()).result())
+                        .orElseThrow(() -> TaskFailure.terminal(
+                                "The record of this restore's progress is gone or unreadable, so the job cannot continue."
+                                        + " Check the tables, and request the restore again.")));
     }
 
     private static TaskResult completeOrFail(RestoreResult result) throws TaskFailure {

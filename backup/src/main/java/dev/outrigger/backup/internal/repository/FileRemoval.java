@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
@@ -70,7 +70,7 @@ public final class FileRemoval {
      *
      * @param decided the manifest or tombstone of the backup
      */
-    public void release(LockRecord lock, Manifest decided) throws IOException {
+    public void release(BackupLockRecord lock, Manifest decided) throws IOException {
         BackupNames names = new BackupNames(decided.id());
         ParallelRequests.of(store)
                 .forEach(
@@ -111,7 +111,7 @@ public final class FileRemoval {
     }
 
     /** Returns the files of a lock that its backup does not name. */
-    private List<ObjectName> unused(LockRecord lock, Manifest decided) throws IOException {
+    private List<ObjectName> unused(BackupLockRecord lock, Manifest decided) throws IOException {
         Set<ObjectName> used = used(decided);
         Map<ObjectName, Set<Integer>> unlisted = unlistedShards(lock, decided.id(), used);
         List<ObjectName> unused = new ArrayList<>();
@@ -120,7 +120,7 @@ public final class FileRemoval {
             LockedTable listed = table.shards().isEmpty() && unlisted.containsKey(metadata)
                     ? table.withShards(List.copyOf(unlisted.get(metadata)))
                     : table;
-            LockRecord.files(decided.id(), listed)
+            BackupLockRecord.files(decided.id(), listed)
                     .filter(name -> !used.contains(name))
                     .forEach(unused::add);
         }
@@ -131,7 +131,7 @@ public final class FileRemoval {
      * Finds the shards that the lock does not list, for each metadata file that the backup does not use. The node may lack the key to encrypted
      * metadata, so one listing finds those shards by the names of their archives.
      */
-    private Map<ObjectName, Set<Integer>> unlistedShards(LockRecord lock, BackupId id, Set<ObjectName> used)
+    private Map<ObjectName, Set<Integer>> unlistedShards(BackupLockRecord lock, BackupId id, Set<ObjectName> used)
             throws IOException {
         Map<ObjectName, Set<Integer>> shards = new HashMap<>();
         Map<ObjectName, Set<Integer>> encrypted = new HashMap<>();

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.store.StoredObject;
 import java.util.Optional;
@@ -11,4 +11,4 @@ import java.util.Optional;
  * @param stored the object's metadata, read before its content
  * @param lock the content; empty if it is malformed or its signature is wrong
  */
-public record StoredLock(BackupId id, StoredObject stored, Optional<LockRecord> lock) {}
+public record StoredLock(BackupId id, StoredObject stored, Optional<BackupLockRecord> lock) {}

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.LockCodec;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
@@ -25,7 +25,7 @@ public final class StoredLocks {
     }
 
     /** Writes a lock. Returns false if the backup has one. */
-    public boolean create(BackupId id, LockRecord lock) throws IOException {
+    public boolean create(BackupId id, BackupLockRecord lock) throws IOException {
         try {
             store.putIfAbsent(new BackupNames(id).lock(), codec.encode(lock));
             return true;
@@ -35,7 +35,7 @@ public final class StoredLocks {
     }
 
     /** Replaces a lock that the caller holds. */
-    public StoredObject replace(BackupId id, LockRecord lock) throws IOException {
+    public StoredObject replace(BackupId id, BackupLockRecord lock) throws IOException {
         return store.replace(new BackupNames(id).lock(), codec.encode(lock));
     }
 
@@ -45,7 +45,7 @@ public final class StoredLocks {
     }
 
     /** Returns the lock of a backup if the writer with a token holds it. */
-    public Optional<LockRecord> heldBy(BackupId id, String token) throws IOException {
+    public Optional<BackupLockRecord> heldBy(BackupId id, String token) throws IOException {
         BackupNames names = new BackupNames(id);
         return store.read(names.lock(), LockCodec.MAX_BYTES + 1)
                 .flatMap(document -> decode(document, names))
@@ -72,7 +72,7 @@ public final class StoredLocks {
         return document.map(bytes -> new StoredLock(id, stored.orElseThrow(), decode(bytes, names)));
     }
 
-    private Optional<LockRecord> decode(byte[] document, BackupNames names) {
+    private Optional<BackupLockRecord> decode(byte[] document, BackupNames names) {
         try {
             return Optional.of(codec.decode(document, names));
         } catch (BadManifestException e) {

@@ -69,7 +69,7 @@ final class IdentityParser {
 
     private static String describe(String line) {
         if (line.startsWith(PREFIX)) {
-            return "a key with a typing error (" + Bech32.describeError(line, PREFIX) + ")";
+            return "a key with a typing error (" + Bech32TypoCheck.describeError(line, PREFIX) + ")";
         }
         if (line.startsWith("AGE-ENCRYPTION.ORG/") || line.contains("AGE ENCRYPTED FILE")) {
             return "the header of a file that is itself encrypted, which 'age -d' opens";

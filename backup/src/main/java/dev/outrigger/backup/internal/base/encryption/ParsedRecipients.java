@@ -42,7 +42,7 @@ public record ParsedRecipients(Recipients usable, List<String> notes) {
      * @throws IllegalArgumentException if a key is malformed, or a text has no X25519 key
      */
     public static ParsedRecipients parse(List<KeyFileText> texts) {
-        return parse(texts, Recipients.KEY.asMatchPredicate().and(Bech32::isValid));
+        return parse(texts, Recipients.KEY.asMatchPredicate().and(Bech32TypoCheck::isValid));
     }
 
     private static ParsedRecipients parse(List<KeyFileText> texts, Predicate<String> isUsable) {
@@ -86,7 +86,7 @@ public record ParsedRecipients(Recipients usable, List<String> notes) {
 
     /** Tells whether this is an age key of another type. Only the checksum distinguishes it from an X25519 key with "l" mistyped as "1". */
     private static boolean isOtherAgeKey(String key) {
-        return key.startsWith(PREFIX) && key.lastIndexOf('1') >= PREFIX.length() && Bech32.isValid(key);
+        return key.startsWith(PREFIX) && key.lastIndexOf('1') >= PREFIX.length() && Bech32TypoCheck.isValid(key);
     }
 
     private static String describe(String key) {
@@ -100,7 +100,7 @@ public record ParsedRecipients(Recipients usable, List<String> notes) {
             return "a key of a plugin or of another type than X25519";
         }
         return key.startsWith(PREFIX)
-                ? "a key with a typing error (" + Bech32.describeError(key, PREFIX) + ")"
+                ? "a key with a typing error (" + Bech32TypoCheck.describeError(key, PREFIX) + ")"
                 : "a text of " + key.length() + (key.length() == 1 ? " character" : " characters") + " that is no key";
     }
 }

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.spi.TableName;
@@ -46,7 +46,7 @@ public final class LockCodec {
      *
      * @throws IllegalArgumentException if the document is longer than {@link #MAX_BYTES}
      */
-    public byte[] encode(LockRecord lock) {
+    public byte[] encode(BackupLockRecord lock) {
         byte[] document = signer.sign(document(lock));
         if (document.length > MAX_BYTES) {
             throw new IllegalArgumentException("The backup has too many tables or shards: its lock file would have "
@@ -68,7 +68,7 @@ public final class LockCodec {
         }
     }
 
-    private static byte[] document(LockRecord lock) {
+    private static byte[] document(BackupLockRecord lock) {
         boolean isSecondFormat = lock.recipients().encrypt()
                 || lock.series().isPresent()
                 || lock.tables().stream().anyMatch(table -> table.encrypted() || table.pieces());
@@ -91,7 +91,7 @@ public final class LockCodec {
      *
      * @throws BadManifestException if the document is malformed, or its signature is wrong
      */
-    public LockRecord decode(byte[] document, BackupNames names) throws BadManifestException {
+    public BackupLockRecord decode(byte[] document, BackupNames names) throws BadManifestException {
         try {
             JsonObject json = JsonReader.object(document, MAX_BYTES);
             signer.verify(document, json.has("signature"), "the lock " + names.lock());
@@ -112,7 +112,7 @@ public final class LockCodec {
             for (JsonObject table : TableEntryCodec.objects(json, "written")) {
                 completed.add(TableEntryCodec.read(table, names.id(), recipients, series));
             }
-            return new LockRecord(
+            return new BackupLockRecord(
                     json.string("token"),
                     json.string("node_id"),
                     json.string("boot_id"),

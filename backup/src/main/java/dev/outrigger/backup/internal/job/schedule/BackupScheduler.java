@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.context.JobOutcome;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
@@ -62,7 +62,7 @@ public class BackupScheduler implements TaskHandler {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private final BackupPolicies policies;
+    private final ConfiguredPolicies policies;
     private final InstantSource clock;
     private final TaskQueue queue;
     private final BackupService backups;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.job.schedule;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.job.BackupTask;
-import dev.outrigger.backup.internal.job.SavedOutcome;
+import dev.outrigger.backup.internal.job.SavedAttemptData;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
@@ -98,12 +98,12 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
     private static Optional<EndedBackup> ofLastRun(Task job) {
         BackupRequest request = BackupRequest.decode(job.payload());
         if (!job.state().isFinal()
-                || SavedOutcome.hasBegunAgain(job)
+                || SavedAttemptData.hasBegunAgain(job)
                 || (job.state() == TaskState.CANCELED && !BackupScheduler.hasMade(request.id()))) {
             return Optional.empty();
         }
         Optional<String> tableError =
-                BackupResult.read(SavedOutcome.resultOf(job)).flatMap(EndedBackup::tableError);
+                BackupResult.read(SavedAttemptData.resultOf(job)).flatMap(EndedBackup::tableError);
         Kind kind = kind(job, tableError.isPresent());
         String error = switch (kind) {
             case COMPLETE, CANCELED -> "";

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class JobDeadlines {
 
-    private final BackupPolicies policies;
+    private final ConfiguredPolicies policies;
     private final Map<ScheduledJob, JobTimetable> timings;
     private final InstantSource clock;
     private final Supplier<Collection<Task>> jobs;
@@ -46,7 +46,7 @@ public final class JobDeadlines {
      * @param jobs returns all jobs of this node, the newest first
      */
     public static JobDeadlines open(
-            Path state, BackupPolicies policies, InstantSource clock, Supplier<Collection<Task>> jobs) {
+            Path state, ConfiguredPolicies policies, InstantSource clock, Supplier<Collection<Task>> jobs) {
         DeadlineFile file = new DeadlineFile(state);
         return new JobDeadlines(file, file.read(), policies, clock, jobs);
     }
@@ -54,7 +54,7 @@ public final class JobDeadlines {
     private JobDeadlines(
             DeadlineFile file,
             Map<String, OutstandingRun> stored,
-            BackupPolicies policies,
+            ConfiguredPolicies policies,
             InstantSource clock,
             Supplier<Collection<Task>> jobs) {
         this.policies = policies;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.backup.internal.base.calendar.DurationText;
 import dev.outrigger.backup.internal.base.calendar.Schedule;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import java.time.Duration;
@@ -30,7 +30,7 @@ record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> lates
     private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss VV", Locale.ROOT);
 
     /** Returns all recurring jobs of the policies, also while they are paused. */
-    static Map<ScheduledJob, JobTimetable> of(BackupPolicies policies) {
+    static Map<ScheduledJob, JobTimetable> of(ConfiguredPolicies policies) {
         Map<ScheduledJob, JobTimetable> timings = new LinkedHashMap<>();
         for (BackupPolicy policy : policies.policies()) {
             for (ScheduledJob.Kind kind : ScheduledJob.Kind.values()) {

@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.queue.TaskQueueBuilder;
 import dev.outrigger.backup.internal.job.schedule.EndedBackup.Kind;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
@@ -66,7 +66,7 @@ public final class LatestBackupOutcomes {
     private static final List<Kind> FAILURES = List.of(Kind.FAILED, Kind.PARTIAL, Kind.GIVEN_UP, Kind.CANCELED);
 
     private final List<String> scheduled;
-    private final BackupPolicies policies;
+    private final ConfiguredPolicies policies;
     private final Map<ScheduledJob, JobTimetable> timings;
     private final InstantSource clock;
     private final Supplier<Collection<Task>> jobs;
@@ -77,7 +77,7 @@ public final class LatestBackupOutcomes {
 
     /** @param jobs returns all jobs of this node, the newest first */
     public LatestBackupOutcomes(
-            BackupPolicies policies, InstantSource clock, Supplier<Collection<Task>> jobs, JobDeadlines deadlines) {
+            ConfiguredPolicies policies, InstantSource clock, Supplier<Collection<Task>> jobs, JobDeadlines deadlines) {
         this.scheduled = policies.policies().stream()
                 .filter(policy -> ScheduledJob.Kind.BACKUP.scheduleIn(policy).isPresent())
                 .map(policy -> Location.parse(policy.location()).toString())

@@ -47,7 +47,7 @@ public record PolicyEffectsText(
                         .orElse("No backup is scheduled."),
                 rule.map(known -> stop(known, paused) + subject + reach(known, schedule))
                         .orElse("There is no retention rule, so backups stay until you delete them."),
-                ScheduleWarnings.of(policy, machine, now));
+                ScheduleMistakes.of(policy, machine, now));
     }
 
     private static String stop(RetentionRule rule, boolean paused) {

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.job.schedule;
 import dev.outrigger.backup.internal.base.calendar.Schedule;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskState;
@@ -25,12 +25,12 @@ final class RunPlanner {
 
     private static final int UPCOMING = 3;
 
-    private final BackupPolicies policies;
+    private final ConfiguredPolicies policies;
     private final Map<ScheduledJob, JobTimetable> unlessPaused;
     private final TaskQueue queue;
     private final RandomGenerator random = new SecureRandom();
 
-    RunPlanner(BackupPolicies policies, TaskQueue queue) {
+    RunPlanner(ConfiguredPolicies policies, TaskQueue queue) {
         this.policies = policies;
         this.unlessPaused = JobTimetable.of(policies);
         this.queue = queue;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -20,12 +20,12 @@ public final class ScheduleReport {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final BackupPolicies policies;
+    private final ConfiguredPolicies policies;
     private final Map<ScheduledJob, JobTimetable> timings;
     private final RunPlanner planner;
     private final InstantSource clock;
 
-    ScheduleReport(BackupPolicies policies, RunPlanner planner, InstantSource clock) {
+    ScheduleReport(ConfiguredPolicies policies, RunPlanner planner, InstantSource clock) {
         this.policies = policies;
         this.timings = JobTimetable.of(policies);
         this.planner = planner;
@@ -79,7 +79,7 @@ public final class ScheduleReport {
         return outlook(nextBackup())
                 + policies.policies().stream()
                         .flatMap(
-                                policy -> ScheduleWarnings.of(policy, ZoneId.systemDefault(), clock.instant()).stream())
+                                policy -> ScheduleMistakes.of(policy, ZoneId.systemDefault(), clock.instant()).stream())
                         .distinct()
                         .reduce((first, next) -> first + " " + next)
                         .map(". "::concat)

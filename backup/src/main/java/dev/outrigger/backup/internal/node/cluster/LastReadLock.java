@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLock;
@@ -27,7 +27,8 @@ public final class LastReadLock {
     }
 
     /** Tells whether the cached lock is still the lock of a backup, and meets a condition. */
-    boolean stillMatches(BackupRepository repository, BackupId id, Predicate<LockRecord> condition) throws IOException {
+    boolean stillMatches(BackupRepository repository, BackupId id, Predicate<BackupLockRecord> condition)
+            throws IOException {
         StoredLock known = last.get();
         return known != null
                 && known.id().equals(id)
@@ -36,7 +37,8 @@ public final class LastReadLock {
     }
 
     /** Reads the lock of a backup, and tells whether it meets a condition. */
-    boolean matches(BackupRepository repository, BackupId id, Predicate<LockRecord> condition) throws IOException {
+    boolean matches(BackupRepository repository, BackupId id, Predicate<BackupLockRecord> condition)
+            throws IOException {
         Optional<StoredLock> read = repository.locks().read(id);
         last = new SoftReference<>(read.orElse(null));
         return read.flatMap(StoredLock::lock).filter(condition).isPresent();

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -52,7 +52,7 @@ final class LockFence {
                             + ", and the coordinator has " + request.recipients()
                             + ". Give all members the same backup-recipients-file, and restart those that you change.");
         }
-        Predicate<LockRecord> isOwn = found -> found.token().equals(request.token())
+        Predicate<BackupLockRecord> isOwn = found -> found.token().equals(request.token())
                 && found.bootId().equals(request.attemptId())
                 && found.recipients().equals(own)
                 && found.series().equals(request.series())
@@ -66,7 +66,7 @@ final class LockFence {
         }
     }
 
-    private boolean matches(Predicate<LockRecord> condition) throws IOException {
+    private boolean matches(Predicate<BackupLockRecord> condition) throws IOException {
         reading.acquireUninterruptibly();
         try {
             return lock.matches(repository, request.backup(), condition);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.BackupService;
-import dev.outrigger.backup.internal.job.SavedOutcome;
+import dev.outrigger.backup.internal.job.SavedAttemptData;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
@@ -92,7 +92,7 @@ public final class BackupRoutes {
         if (job.state() == TaskState.COMPLETED) {
             return Response.json(200, job.result().json().orElse("{}").getBytes(UTF_8));
         }
-        SavedOutcome outcome = SavedOutcome.of(job);
+        SavedAttemptData outcome = SavedAttemptData.of(job);
         if (job.state() == TaskState.FAILED && outcome.isConflict()) {
             throw Problem.of(409, job.lastError().orElse("The id of the backup is taken. Choose another one."))
                     .asException();

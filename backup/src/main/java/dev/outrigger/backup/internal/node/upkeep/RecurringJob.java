@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.queue.Backoff;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreErrorFormat;
@@ -41,7 +41,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
     /** The delay before failed retention is repeated. It has no schedule, and the next backup may be days away, or run on another member. */
     static final Duration RETENTION_RETRY = Duration.ofMinutes(30);
 
-    static List<RecurringJob> of(BackupPolicies policies) {
+    static List<RecurringJob> of(ConfiguredPolicies policies) {
         List<RecurringJob> all = new ArrayList<>();
         for (BackupPolicy policy : policies.policies()) {
             Location at = Location.parse(policy.location());

@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.repository.context.BackgroundCall;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
@@ -77,7 +77,7 @@ public final class UpkeepCheck implements HealthCheck {
     }
 
     /** Returns the jobs whose records the check needs, beyond the history of the queue. */
-    public static Set<TaskId> jobsToKeep(BackupPolicies policies, Collection<Task> newestFirst) {
+    public static Set<TaskId> jobsToKeep(ConfiguredPolicies policies, Collection<Task> newestFirst) {
         return RecurringJob.of(policies).stream()
                 .flatMap(job -> job.jobsToKeep(newestFirst))
                 .collect(Collectors.toSet());

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -75,7 +75,7 @@ public final class BackupAttempt {
     private Optional<ClearTextGuard> guard = Optional.empty();
     private Optional<LineageStamp> stamp = Optional.empty();
     private RestoreFence fence = RestoreFence.NONE;
-    private Predicate<LockRecord> isOfUnknownJob = lock -> false;
+    private Predicate<BackupLockRecord> isOfUnknownJob = lock -> false;
 
     public BackupAttempt(
             BackupContext context,
@@ -98,7 +98,7 @@ public final class BackupAttempt {
 
     /** Makes the backup avoid any series that has an unfinished backup of a job unknown to this node. Called before the attempt runs. */
     public void avoidSeriesOf(Predicate<String> isUnknownJob) {
-        Predicate<LockRecord> shouldBeKnown =
+        Predicate<BackupLockRecord> shouldBeKnown =
                 lock -> writer.isOnlyNode() || lock.nodeId().equals(context.nodeId());
         isOfUnknownJob = shouldBeKnown.and(lock -> isUnknownJob.test(lock.jobId()));
     }
@@ -210,7 +210,7 @@ public final class BackupAttempt {
      */
     public void abort() throws IOException {
         try {
-            Optional<LockRecord> lock = ownLock();
+            Optional<BackupLockRecord> lock = ownLock();
             if (lock.isPresent() || !snapshots.writtenObjects().all().isEmpty()) {
                 release(lock, backupCommit.abort());
             }
@@ -236,7 +236,7 @@ public final class BackupAttempt {
         List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
         ParallelStep<List<WriterIndexEntry>> index =
                 new ParallelStep<>(() -> repository.index().entries(context.writer()));
-        ParallelStep<Optional<LockRecord>> lock = new ParallelStep<>(this::ownLock);
+        ParallelStep<Optional<BackupLockRecord>> lock = new ParallelStep<>(this::ownLock);
         repository.requests().all(index, lock);
         Optional<String> refusal = guard.get().refusal(request, repository, members, index.get(), lock.get());
         if (refusal.isPresent()) {
@@ -247,7 +247,7 @@ public final class BackupAttempt {
     }
 
     private BackupLock acquireLock(long sequence) throws IOException, BackupConflictException {
-        LockRecord fresh = LockRecord.of(
+        BackupLockRecord fresh = BackupLockRecord.of(
                 request.token(),
                 context.nodeId(),
                 attemptId,
@@ -258,7 +258,7 @@ public final class BackupAttempt {
         return BackupLock.acquire(repository, context, control, request.id(), snapshots, fresh);
     }
 
-    private Optional<LockRecord> ownLock() throws IOException {
+    private Optional<BackupLockRecord> ownLock() throws IOException {
         return repository.locks().heldBy(request.id(), request.token());
     }
 
@@ -280,7 +280,7 @@ public final class BackupAttempt {
         throw conflict(describe(decided));
     }
 
-    private void release(Optional<LockRecord> lock, Manifest decided) throws IOException {
+    private void release(Optional<BackupLockRecord> lock, Manifest decided) throws IOException {
         FileRemoval removal = repository.removal(JobControl.NONE);
         if (lock.isPresent()) {
             List<LockedTable> used = lock.get().tables().stream()
@@ -290,7 +290,7 @@ public final class BackupAttempt {
         }
         // Another process may have replaced or removed the lock while this one was paused.
         removal.removeUnused(snapshots.writtenObjects().all(), decided);
-        Set<SeriesId> left = Stream.concat(lock.flatMap(LockRecord::series).stream(), snapshots.joined().stream())
+        Set<SeriesId> left = Stream.concat(lock.flatMap(BackupLockRecord::series).stream(), snapshots.joined().stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         if (decided.status() == ManifestStatus.COMPLETED) { // The pieces of a failed table may fill the store.
             decided.series().ifPresent(left::remove); // The cleanup after the backup sweeps that series.

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
@@ -59,7 +59,7 @@ final class BackupLock {
     /** The files that this attempt writes. No other attempt uses their names. */
     private final Map<TableName, List<ObjectName>> ownFiles = new HashMap<>();
 
-    private volatile LockRecord lockRecord;
+    private volatile BackupLockRecord lockRecord;
     private BackupNames names;
 
     /** The stored version of the lock that this attempt wrote last. */
@@ -80,7 +80,7 @@ final class BackupLock {
             JobControl control,
             BackupId id,
             CrossAttemptState kept,
-            LockRecord lockRecord,
+            BackupLockRecord lockRecord,
             boolean isNew) {
         this.repository = repository;
         this.context = context;
@@ -103,10 +103,10 @@ final class BackupLock {
             JobControl control,
             BackupId id,
             CrossAttemptState kept,
-            LockRecord fresh)
+            BackupLockRecord fresh)
             throws IOException, BackupConflictException {
         boolean isNew = repository.locks().create(id, fresh);
-        LockRecord held = isNew
+        BackupLockRecord held = isNew
                 ? fresh
                 : repository
                         .locks()
@@ -311,7 +311,7 @@ final class BackupLock {
     }
 
     private List<ObjectName> files(LockedTable entry) {
-        return LockRecord.files(names.id(), entry).toList();
+        return BackupLockRecord.files(names.id(), entry).toList();
     }
 
     /** Notes that a table is complete or has failed. */
@@ -368,7 +368,7 @@ final class BackupLock {
     }
 
     private void write(List<LockedTable> more) throws IOException {
-        LockRecord next = lockRecord.with(
+        BackupLockRecord next = lockRecord.with(
                 Stream.concat(lockRecord.tables().stream(), more.stream()).toList(), completed.values());
         schedule.await(context.ticker());
         try {

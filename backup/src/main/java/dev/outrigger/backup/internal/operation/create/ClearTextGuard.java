@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
@@ -69,7 +69,7 @@ public final class ClearTextGuard {
             BackupRepository repository,
             List<MemberEncryption> members,
             List<WriterIndexEntry> index,
-            Optional<LockRecord> lock)
+            Optional<BackupLockRecord> lock)
             throws IOException {
         if (refusalOfAll.isPresent()) {
             return refusalOfAll;
@@ -87,7 +87,7 @@ public final class ClearTextGuard {
             BackupRepository repository,
             List<MemberEncryption> members,
             List<WriterIndexEntry> index,
-            Optional<LockRecord> lock)
+            Optional<BackupLockRecord> lock)
             throws IOException {
         for (MemberEncryption other : members) {
             if (other.hasRecipients()) {

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.Damage;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
@@ -29,10 +29,11 @@ final class IncrementalBackupSteps {
     private final AttemptContext attempt;
     private final BackupRepository repository;
     private final List<WriterIndexEntry> index;
-    private final Predicate<LockRecord> isOfUnknownJob;
+    private final Predicate<BackupLockRecord> isOfUnknownJob;
 
     /** @param index the index of the writer, as it was read before the lock was taken */
-    IncrementalBackupSteps(AttemptContext attempt, List<WriterIndexEntry> index, Predicate<LockRecord> isOfUnknownJob) {
+    IncrementalBackupSteps(
+            AttemptContext attempt, List<WriterIndexEntry> index, Predicate<BackupLockRecord> isOfUnknownJob) {
         this.index = index;
         this.isOfUnknownJob = isOfUnknownJob;
         this.attempt = attempt;

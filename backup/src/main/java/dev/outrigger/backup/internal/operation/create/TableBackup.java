@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupNames;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.spi.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
@@ -94,7 +94,7 @@ public final class LocationCleanup {
         }
     }
 
-    private boolean isWrittenHere(LockRecord lock) {
+    private boolean isWrittenHere(BackupLockRecord lock) {
         return lock.nodeId().equals(context.nodeId()) && jobs.apply(lock.jobId()) == LockOwnerState.RUNNING;
     }
 
@@ -263,7 +263,7 @@ public final class LocationCleanup {
                         lock.id().clientId(),
                         reason);
             }
-            LockRecord owner = lock.lock().get();
+            BackupLockRecord owner = lock.lock().get();
             return owner.nodeId().equals(context.nodeId()) && jobs.apply(owner.jobId()) == LockOwnerState.ENDED;
         }
 

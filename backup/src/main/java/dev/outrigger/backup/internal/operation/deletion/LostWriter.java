@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.internal.repository.context.BackupContext;
@@ -28,7 +28,7 @@ record LostWriter(String evidence, String remedy) {
             throws IOException {
         IdleWriterCheck idle = new IdleWriterCheck(repository, lock.id());
         String abort = "send " + idle.abortRequest(context);
-        Optional<LockRecord> owner = lock.lock();
+        Optional<BackupLockRecord> owner = lock.lock();
         if (owner.isPresent() && owner.get().nodeId().equals(context.nodeId())) {
             String job = owner.get().jobId();
             return jobs.apply(job) == LockOwnerState.UNKNOWN
@@ -37,7 +37,8 @@ record LostWriter(String evidence, String remedy) {
                             "Unless another process with the node id " + context.nodeId() + " is writing it, " + abort))
                     : Optional.empty();
         }
-        return idle.since(owner.flatMap(LockRecord::series), context.clock().instant())
+        return idle.since(
+                        owner.flatMap(BackupLockRecord::series), context.clock().instant())
                 .map(written -> new LostWriter(
                         owner.map(known -> "Node " + known.nodeId()).orElse("An unknown node")
                                 + " is writing it, but has recorded no progress since " + written,

@@ -68,7 +68,7 @@ public final class TableTestRestore {
         context.priority().testRestoreBegins();
         Retries.Condition priority = context.priority().giveWay(control);
         try (priority) {
-            return shards.isEmpty() || rehearse(table, shards);
+            return shards.isEmpty() || restoreAndOpen(table, shards);
         } catch (UnreadableBackupFileException e) {
             throw failed(e.describe());
         } catch (StoreException e) {
@@ -95,7 +95,7 @@ public final class TableTestRestore {
         }
     }
 
-    private boolean rehearse(ManifestTable table, List<ManifestShard> shards) throws Exception {
+    private boolean restoreAndOpen(ManifestTable table, List<ManifestShard> shards) throws Exception {
         context.priority().throwIfRestoring();
         repository.files().requireKey(table.recipients());
         RestoreSource backup = new RestoreSource(context, repository, source.backup(), Optional.empty());

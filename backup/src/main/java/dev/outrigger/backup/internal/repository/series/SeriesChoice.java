@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository.series;
 
 import dev.outrigger.backup.internal.base.disk.IoAction;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
@@ -47,7 +47,7 @@ public final class SeriesChoice {
     private final BackupRepository repository;
     private final BackupId id;
     private final Consumer<String> warnings;
-    private final Predicate<LockRecord> isOfUnknownJob;
+    private final Predicate<BackupLockRecord> isOfUnknownJob;
     private final JobControl control;
     private Optional<SeriesId> withLostFile = Optional.empty();
 
@@ -71,7 +71,7 @@ public final class SeriesChoice {
             BackupRepository repository,
             BackupId id,
             Consumer<String> warnings,
-            Predicate<LockRecord> isOfUnknownJob,
+            Predicate<BackupLockRecord> isOfUnknownJob,
             JobControl control) {
         this.context = context;
         this.repository = repository;

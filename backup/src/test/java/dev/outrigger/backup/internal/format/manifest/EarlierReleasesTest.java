@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
@@ -58,7 +58,7 @@ class EarlierReleasesTest {
     /** They would take the names for those of clear files, which may belong to another backup. */
     @Test
     void theyRefuseALockThatStillNamesEncryptedFilesAfterEncryptionIsSwitchedOff() {
-        LockRecord encrypted = lock(RECIPIENTS)
+        BackupLockRecord encrypted = lock(RECIPIENTS)
                 .with(List.of(new LockedTable(USERS, List.of(0), "", true, false)), List.of(encryptedTable()));
 
         assertThat(hasTables(encrypted.takenOverBy(lock(Recipients.NONE)))).isFalse();
@@ -113,11 +113,11 @@ class EarlierReleasesTest {
         return JsonReader.object(SIGNER.codec().encode(manifest)).longValue("min_reader_version");
     }
 
-    private static LockRecord lock(Recipients recipients) {
-        return LockRecord.of("t0", "n1", "another boot", "j1", Instant.EPOCH, 3, recipients);
+    private static BackupLockRecord lock(Recipients recipients) {
+        return BackupLockRecord.of("t0", "n1", "another boot", "j1", Instant.EPOCH, 3, recipients);
     }
 
-    private static boolean hasTables(LockRecord lock) {
+    private static boolean hasTables(BackupLockRecord lock) {
         JsonObject document = JsonReader.object(new LockCodec(SIGNER).encode(lock));
         return document.has("tables");
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.format.manifest.LockRecord.LockedTable;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.SampleDocuments.Malformed;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.List;
@@ -59,7 +59,7 @@ class LockCodecTest {
     }
 
     private static Stream<String> files(LockedTable entry) {
-        return LockRecord.files(SampleDocuments.NAMES.id(), entry).map(ObjectName::value);
+        return BackupLockRecord.files(SampleDocuments.NAMES.id(), entry).map(ObjectName::value);
     }
 
     static Stream<Malformed> malformed() {

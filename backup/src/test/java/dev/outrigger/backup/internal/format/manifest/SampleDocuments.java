@@ -91,12 +91,13 @@ final class SampleDocuments {
                 Optional.empty());
     }
 
-    static LockRecord lock() {
-        return LockRecord.of("t0", "n1", "boot", "j1", Instant.parse("2026-11-01T02:03:04.567Z"), 3, Recipients.NONE)
+    static BackupLockRecord lock() {
+        return BackupLockRecord.of(
+                        "t0", "n1", "boot", "j1", Instant.parse("2026-11-01T02:03:04.567Z"), 3, Recipients.NONE)
                 .with(
                         List.of(
-                                new LockRecord.LockedTable(USERS, List.of(0, 7), "", false, false),
-                                new LockRecord.LockedTable(LOST, List.of(1), "", false, false)),
+                                new BackupLockRecord.LockedTable(USERS, List.of(0, 7), "", false, false),
+                                new BackupLockRecord.LockedTable(LOST, List.of(1), "", false, false)),
                         List.of(table()));
     }
 

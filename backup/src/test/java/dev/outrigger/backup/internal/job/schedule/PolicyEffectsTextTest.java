@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.base.calendar.DurationRange;
 import dev.outrigger.backup.internal.base.calendar.Schedule;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import java.time.Duration;
@@ -127,7 +127,7 @@ class PolicyEffectsTextTest {
     private static PolicyEffectsText meaning(BackupPolicy policy) {
         return PolicyEffectsText.of(
                 policy,
-                new BackupPolicies(List.of(policy)).retention(Location.parse(policy.location())),
+                new ConfiguredPolicies(List.of(policy)).retention(Location.parse(policy.location())),
                 false,
                 ZoneOffset.UTC,
                 Instant.EPOCH);

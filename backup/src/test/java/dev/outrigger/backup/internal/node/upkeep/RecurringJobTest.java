@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
-import dev.outrigger.backup.internal.repository.retention.BackupPolicies;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.naming.LibraryNames;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 class RecurringJobTest {
 
     private static final Location AT = Location.parse("s3://bucket/backups");
-    private static final RecurringJob DAILY = RecurringJob.of(
-                    new BackupPolicies(List.of(BackupPolicy.at(AT.toString()).proveEvery(Duration.ofDays(1)))))
+    private static final RecurringJob DAILY = RecurringJob.of(new ConfiguredPolicies(
+                    List.of(BackupPolicy.at(AT.toString()).proveEvery(Duration.ofDays(1)))))
             .get(0);
     private static final StoredBackupTaskPayload SCHEDULED = new StoredBackupTaskPayload.All(AT, false);
     private static final StoredBackupTaskPayload REQUESTED =

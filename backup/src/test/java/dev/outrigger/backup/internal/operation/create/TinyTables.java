@@ -7,7 +7,7 @@ import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
-import dev.outrigger.backup.internal.format.manifest.LockRecord;
+import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
@@ -152,7 +152,8 @@ final class TinyTables {
                 ID,
                 locks.heldBy(ID, "token")
                         .orElseThrow()
-                        .takenOverBy(LockRecord.of("token", "", lockHolder, "", Instant.EPOCH, 1, Recipients.NONE)));
+                        .takenOverBy(
+                                BackupLockRecord.of("token", "", lockHolder, "", Instant.EPOCH, 1, Recipients.NONE)));
     }
 
     List<String> files() throws IOException {
@@ -202,9 +203,10 @@ final class TinyTables {
             if (isLock) {
                 lockWrites.add(ticker.nanoTime());
                 lockedFiles.clear();
-                LockRecord lock = repository(store).locks().heldBy(ID, "token").orElseThrow();
+                BackupLockRecord lock =
+                        repository(store).locks().heldBy(ID, "token").orElseThrow();
                 lockHolder = lock.bootId();
-                lock.tables().forEach(entry -> LockRecord.files(ID, entry).forEach(lockedFiles::add));
+                lock.tables().forEach(entry -> BackupLockRecord.files(ID, entry).forEach(lockedFiles::add));
             }
         }
         if (operation == Operation.COMMIT) {

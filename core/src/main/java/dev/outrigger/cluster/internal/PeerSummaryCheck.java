@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  *
  * <p>Called by one thread at a time, read by any.
  */
-final class PeerCheck implements HealthCheck {
+final class PeerSummaryCheck implements HealthCheck {
 
     private static final Log LOG = Log.of("outrigger.cluster");
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
@@ -40,7 +40,7 @@ final class PeerCheck implements HealthCheck {
     /** Used by the check's thread only. */
     private int pings;
 
-    PeerCheck(PeerCheckClient connection, PeerCredentials credentials) {
+    PeerSummaryCheck(PeerCheckClient connection, PeerCredentials credentials) {
         this.connection = connection;
         this.token = credentials.token();
     }

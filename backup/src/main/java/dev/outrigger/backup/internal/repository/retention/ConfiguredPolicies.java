@@ -21,7 +21,7 @@ import java.util.Set;
  * @param ofOperator tells what an operator's settings have changed, if they have changed a policy
  * @param restrictions what the settings of the sidecar, or the wait for a restore, forbid
  */
-public record BackupPolicies(
+public record ConfiguredPolicies(
         List<BackupPolicy> policies,
         boolean pauseSet,
         Optional<ForgottenSettingGuard> ofOperator,
@@ -32,7 +32,7 @@ public record BackupPolicies(
             "backups are paused by the setting backup-paused: nothing scheduled runs, and no retention rule deletes";
 
     /** @throws IllegalArgumentException if a location has two policies, or a retention rule is malformed */
-    public BackupPolicies {
+    public ConfiguredPolicies {
         policies = List.copyOf(policies);
         Set<String> locations = new HashSet<>();
         for (BackupPolicy policy : policies) {
@@ -45,12 +45,13 @@ public record BackupPolicies(
     }
 
     /** Creates policies that are not paused. */
-    public BackupPolicies(List<BackupPolicy> policies) {
+    public ConfiguredPolicies(List<BackupPolicy> policies) {
         this(policies, false, Optional.empty());
     }
 
     /** Creates policies without active restrictions. */
-    public BackupPolicies(List<BackupPolicy> policies, boolean pauseSet, Optional<ForgottenSettingGuard> ofOperator) {
+    public ConfiguredPolicies(
+            List<BackupPolicy> policies, boolean pauseSet, Optional<ForgottenSettingGuard> ofOperator) {
         this(policies, pauseSet, ofOperator, new JobRestrictions());
     }
 

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param tables the tables of which files may exist
  * @param completed the complete tables among them, as in the manifest
  */
-public record LockRecord(
+public record BackupLockRecord(
         String token,
         String nodeId,
         String bootId,
@@ -40,7 +40,7 @@ public record LockRecord(
         List<ManifestTable> completed) {
 
     /** Returns a lock without tables. */
-    public static LockRecord of(
+    public static BackupLockRecord of(
             String token,
             String nodeId,
             String bootId,
@@ -48,7 +48,7 @@ public record LockRecord(
             Instant createdAt,
             long sequence,
             Recipients recipients) {
-        return new LockRecord(
+        return new BackupLockRecord(
                 token, nodeId, bootId, jobId, createdAt, sequence, recipients, Optional.empty(), List.of(), List.of());
     }
 
@@ -71,8 +71,8 @@ public record LockRecord(
         }
     }
 
-    public LockRecord with(Collection<LockedTable> locked, Collection<ManifestTable> written) {
-        return new LockRecord(
+    public BackupLockRecord with(Collection<LockedTable> locked, Collection<ManifestTable> written) {
+        return new BackupLockRecord(
                 token,
                 nodeId,
                 bootId,
@@ -86,9 +86,9 @@ public record LockRecord(
     }
 
     /** Returns this lock for another process or attempt that takes it over. If the recipients differ, drops the series and the completed tables. */
-    public LockRecord takenOverBy(LockRecord fresh) {
+    public BackupLockRecord takenOverBy(BackupLockRecord fresh) {
         boolean isSame = recipients.equals(fresh.recipients);
-        return new LockRecord(
+        return new BackupLockRecord(
                 token,
                 nodeId,
                 fresh.bootId,
@@ -102,8 +102,9 @@ public record LockRecord(
     }
 
     /** Returns a copy for another series, in which no table counts as complete. */
-    public LockRecord inSeries(Optional<SeriesId> other) {
-        return new LockRecord(token, nodeId, bootId, jobId, createdAt, sequence, recipients, other, tables, List.of());
+    public BackupLockRecord inSeries(Optional<SeriesId> other) {
+        return new BackupLockRecord(
+                token, nodeId, bootId, jobId, createdAt, sequence, recipients, other, tables, List.of());
     }
 
     /** Returns the files of one entry, the metadata last. */

@@ -21,9 +21,9 @@ import java.util.Set;
  * @param result the result with the outcome of each table, if the job got that far
  * @param warnings the warnings of a restore that has no result yet
  */
-public record SavedOutcome(boolean isConflict, TaskResult result, List<String> warnings) {
+public record SavedAttemptData(boolean isConflict, TaskResult result, List<String> warnings) {
 
-    private static final SavedOutcome NONE = new SavedOutcome(false, TaskResult.none(), List.of());
+    private static final SavedAttemptData NONE = new SavedAttemptData(false, TaskResult.none(), List.of());
     private static final String CONFLICT = "conflict";
     private static final String DOCUMENT = "outcome";
     private static final String WARNINGS = "warnings";
@@ -65,12 +65,12 @@ public record SavedOutcome(boolean isConflict, TaskResult result, List<String> w
         return job.result().json().isPresent() ? job.result() : of(job).result();
     }
 
-    public static SavedOutcome of(Task task) {
+    public static SavedAttemptData of(Task task) {
         try {
             return task.saved()
                     .map(saved ->
                             JsonReader.object(saved.getBytes(UTF_8), TaskContext.MAX_SAVED_BYTES, Set.of(DOCUMENT)))
-                    .map(json -> new SavedOutcome(
+                    .map(json -> new SavedAttemptData(
                             json.optionalBoolean(CONFLICT).orElse(false),
                             new TaskResult(json.optionalString(DOCUMENT)),
                             json.optionalStrings(WARNINGS).orElse(List.of())))

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * Tracks the running calls of one provider of the host. While a call has exceeded its time limit and still runs,
  * callers must not start another one, whoever made that call. Safe for use by any thread.
  */
-public final class CallTracker {
+public final class ProviderCallTracker {
 
     /** The longest time that a call may take. */
     public static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -22,7 +22,7 @@ public final class CallTracker {
     /**
      * @param nanoTime monotonic, in nanoseconds
      */
-    public CallTracker(LongSupplier nanoTime) {
+    public ProviderCallTracker(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 

@@ -16,13 +16,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Warns of schedules that are valid, but probably mean something else. They still run as they are written. Stateless. */
-final class ScheduleWarnings {
+final class ScheduleMistakes {
 
     /** Intervals where "m" was probably meant as months. These numbers are rare as minutes, unlike 5, 10, 15 and 30. */
     private static final List<Duration> LIKE_MONTHS =
             Stream.of(1, 2, 3, 6, 12).map(Duration::ofMinutes).toList();
 
-    private ScheduleWarnings() {}
+    private ScheduleMistakes() {}
 
     /**
      * Returns whole sentences.

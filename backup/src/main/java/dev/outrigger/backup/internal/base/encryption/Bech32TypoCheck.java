@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.base.encryption;
 import java.util.Locale;
 
 /** Finds typing errors in age keys, following BIP 173. Does not use jagged, since a builder checks keys before it looks for that library. */
-final class Bech32 {
+final class Bech32TypoCheck {
 
     private static final String ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     private static final int[] GENERATOR = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3};
@@ -11,7 +11,7 @@ final class Bech32 {
     /** The characters of an X25519 key after its prefix. */
     private static final int KEY_LENGTH = 58;
 
-    private Bech32() {}
+    private Bech32TypoCheck() {}
 
     /** Tells whether a key of any type, in lower case, has the right checksum. */
     static boolean isValid(String key) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ScheduleWarningsTest {
+class ScheduleMistakesTest {
 
     private static final BackupPolicy EMPTY = BackupPolicy.at("s3://bucket/backups");
 
@@ -164,6 +164,6 @@ class ScheduleWarningsTest {
     }
 
     private static List<String> warnings(BackupPolicy policy, String machine) {
-        return ScheduleWarnings.of(policy, ZoneId.of(machine), Instant.parse("2026-11-21T12:00:00Z"));
+        return ScheduleMistakes.of(policy, ZoneId.of(machine), Instant.parse("2026-11-21T12:00:00Z"));
     }
 }

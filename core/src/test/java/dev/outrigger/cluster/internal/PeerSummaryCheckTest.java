@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PeerCheckTest {
+class PeerSummaryCheckTest {
 
     private static final MemberSummary SUMMARY = new MemberSummary(
             OverallStatus.DEGRADED,
@@ -67,7 +67,7 @@ class PeerCheckTest {
 
     @Test
     void aSummaryIsSentOnceAndThenOnlyConfirmed() throws Exception {
-        PeerCheck check = check("/ops/", PeerCredentials.ofToken(() -> SecretValue.of("s3cret")));
+        PeerSummaryCheck check = check("/ops/", PeerCredentials.ofToken(() -> SecretValue.of("s3cret")));
         CompletableFuture<String> asked = answer("HTTP/1.1 200 OK\r\nETag: \"x-1\"\r\n" + withLength(SUMMARY));
         assertThat(check.check()).isEqualTo(HealthResult.healthy());
         assertThat(asked.join())
@@ -99,7 +99,7 @@ class PeerCheckTest {
     void aPeerThatTellsNoHealthMayBeReachable(String statusLine, HealthStatus verdict, String cause, String action)
             throws Exception {
         CompletableFuture<String> asked = answer(statusLine + "\r\n\r\n");
-        PeerCheck check = check("", PeerCredentials.none());
+        PeerSummaryCheck check = check("", PeerCredentials.none());
         HealthResult result = check.check();
         assertThat(result.status()).isEqualTo(verdict);
         PeerFault fault = check.latest().refusal().orElseThrow();
@@ -111,7 +111,7 @@ class PeerCheckTest {
 
     @Test
     void aPeerThatRefusesIsAskedForItsSummaryEachHalfMinute() throws Exception {
-        PeerCheck check = check("", PeerCredentials.none());
+        PeerSummaryCheck check = check("", PeerCredentials.none());
         CompletableFuture<String> asked = answer("HTTP/1.1 404 Not Found\r\n\r\n");
         check.check();
         assertThat(asked.join()).startsWith("GET /cluster/summary ");
@@ -128,7 +128,7 @@ class PeerCheckTest {
 
     @Test
     void withoutATokenAPeerIsOnlyPinged() throws Exception {
-        PeerCheck check = check("", PeerCredentials.ofToken(() -> SecretValue.of("a\r\nX: b")));
+        PeerSummaryCheck check = check("", PeerCredentials.ofToken(() -> SecretValue.of("a\r\nX: b")));
         CompletableFuture<String> asked = answer("HTTP/1.1 200 OK\r\n\r\npong");
         assertThat(check.check()).isEqualTo(HealthResult.healthy());
         assertThat(asked.join()).startsWith("GET /ping ").doesNotContain("X: b");
@@ -146,7 +146,7 @@ class PeerCheckTest {
 
     @Test
     void aClosedPortIsAFailureThatIsNamedWithItsRemedy() throws Exception {
-        PeerCheck check = check("", PeerCredentials.none());
+        PeerSummaryCheck check = check("", PeerCredentials.none());
         peer.close();
 
         assertThat(check.check().message().orElseThrow())
@@ -187,7 +187,7 @@ class PeerCheckTest {
     void aSummaryOfAGigabyteIsNotRead() throws Exception {
         CompletableFuture<String> asked =
                 answer("HTTP/1.1 200 OK\r\nContent-Length: 1000000000\r\n\r\n" + "{".repeat(1_000));
-        PeerCheck check = check("", PeerCredentials.none());
+        PeerSummaryCheck check = check("", PeerCredentials.none());
         assertThat(check.check()).isEqualTo(HealthResult.healthy());
         assertThat(check.latest().refusal()).hasValue(PeerFault.UNREADABLE);
         asked.join();
@@ -195,7 +195,7 @@ class PeerCheckTest {
 
     @Test
     void aCheckThatHangsEndsWithAnInterrupt() throws Exception {
-        PeerCheck check = check("", PeerCredentials.none());
+        PeerSummaryCheck check = check("", PeerCredentials.none());
         Thread asking = new Thread(check::check);
         asking.start();
         try (Socket accepted = peer.accept()) {
@@ -205,9 +205,9 @@ class PeerCheckTest {
         }
     }
 
-    private PeerCheck check(String prefix, PeerCredentials credentials) {
+    private PeerSummaryCheck check(String prefix, PeerCredentials credentials) {
         URI url = URI.create("http://127.0.0.1:" + peer.getLocalPort() + prefix);
-        return new PeerCheck(new PeerCheckClient(url, credentials.tls()), credentials);
+        return new PeerSummaryCheck(new PeerCheckClient(url, credentials.tls()), credentials);
     }
 
     private static String withLength(MemberSummary summary) {
