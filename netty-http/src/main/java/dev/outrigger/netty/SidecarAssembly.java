@@ -311,7 +311,7 @@ final class SidecarAssembly {
                 ? Optional.of(new StatusPage(config.pathPrefix, config.adminPrefix, config.charts, extensionRoutes))
                 : Optional.empty();
         NodeStatus.Sources status = statusSources(health);
-        Supplier<Handler> statusText = () -> StatusText.of(status, context.pathPrefix());
+        Supplier<Handler> statusText = () -> StatusText.of(status);
         routes.add(RootRoute.of(config.nodeId, config.version, table, page, statusText));
         page.map(StatusPage::filesRoute).ifPresent(routes::add);
         routes.addAll(health.routes());
@@ -424,8 +424,7 @@ final class SidecarAssembly {
 
     private NodeStatus.Sources statusSources(HealthRoutes health) {
         return new NodeStatus.Sources(
-                config.nodeId,
-                config.version,
+                new StatusText.Node(config.nodeId, config.version, config.pathPrefix),
                 names,
                 config.statusLines.resolve(names),
                 health::currentReport,

@@ -39,14 +39,12 @@ public final class NodeStatus {
     /**
      * Where the status comes from. The suppliers must not block.
      *
-     * @param version the version of the host's product
      * @param lines the lines that the host and extensions add to the text, by their names
      * @param cluster the health of the cluster; empty without one, and before it is known
      * @param leaveHasFailed whether this node failed to leave its cluster
      */
     public record Sources(
-            String nodeId,
-            String version,
+            StatusText.Node node,
             LibraryNames names,
             Map<String, Supplier<String>> lines,
             Supplier<HealthReport> report,
@@ -111,7 +109,8 @@ public final class NodeStatus {
     }
 
     List<StatusProblems.Entry> problems() {
-        return StatusProblems.of(sources.times().own(report), report, sources.nodeId(), cluster, leaveHasFailed);
+        return StatusProblems.of(
+                sources.times().own(report), report, sources.node().nodeId(), cluster, leaveHasFailed);
     }
 
     /** Returns the headline, then what is wrong on this node, and then what is wrong on other members. */

@@ -56,15 +56,22 @@ public final class StatusText implements Handler {
     private final NodeStatus.Sources sources;
     private final String pathPrefix;
 
-    private StatusText(NodeStatus.Sources sources, String pathPrefix) {
+    /**
+     * The properties of the node that do not change while it runs.
+     *
+     * @param version the version of the host's product
+     */
+    public record Node(String nodeId, String version, String pathPrefix) {}
+
+    private StatusText(NodeStatus.Sources sources) {
         this.sources = sources;
-        this.pathPrefix = pathPrefix;
+        this.pathPrefix = sources.node().pathPrefix();
     }
 
     /** Returns the handler. This loads classes, so the event loop must not call it. */
-    public static StatusText of(NodeStatus.Sources sources, String pathPrefix) {
+    public static StatusText of(NodeStatus.Sources sources) {
         NodeStatus.loadClasses();
-        return new StatusText(sources, pathPrefix);
+        return new StatusText(sources);
     }
 
     @Override
@@ -148,8 +155,8 @@ public final class StatusText implements Handler {
                 .orElse("");
         table.add(
                 "node",
-                sources.nodeId() + ", version " + sources.version() + ", up for " + brief(report.uptime()) + ", "
-                        + readiness(report.isReady(), report.takesTraffic()) + maintenance);
+                sources.node().nodeId() + ", version " + sources.node().version() + ", up for " + brief(report.uptime())
+                        + ", " + readiness(report.isReady(), report.takesTraffic()) + maintenance);
         if (!report.takesTraffic()) {
             String why = switch (detailLevel) {
                 case SUMMARY -> String.join(", ", report.trafficReasons());

@@ -118,8 +118,7 @@ class NodeStatusTest {
         ManualMonitor monitor = new ManualMonitor(builder);
         monitor.runDueChecks();
         return new NodeStatus(new NodeStatus.Sources(
-                "n1",
-                "1.2",
+                new StatusText.Node("n1", "1.2", ""),
                 names,
                 Map.of(
                         "note",

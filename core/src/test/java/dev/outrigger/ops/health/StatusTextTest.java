@@ -44,17 +44,14 @@ class StatusTextTest {
     private StatusText text(
             String prefix, ManualMonitor node, boolean leaveHasFailed, Map<String, Supplier<String>> lines) {
         ProblemTimes times = ProblemTimes.of(node.healthMonitor, node.clock);
-        return StatusText.of(
-                new NodeStatus.Sources(
-                        "n1",
-                        "1.2",
-                        LibraryNames.unchanged(),
-                        lines,
-                        node::report,
-                        () -> cluster,
-                        times,
-                        () -> leaveHasFailed),
-                prefix);
+        return StatusText.of(new NodeStatus.Sources(
+                new StatusText.Node("n1", "1.2", prefix),
+                LibraryNames.unchanged(),
+                lines,
+                node::report,
+                () -> cluster,
+                times,
+                () -> leaveHasFailed));
     }
 
     private String get(FakeRequest request) {
