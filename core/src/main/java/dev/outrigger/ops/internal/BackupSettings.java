@@ -35,7 +35,7 @@ public record BackupSettings(List<Settings> sources) {
         sources = List.copyOf(sources);
     }
 
-    /** Returns the name of a setting in maps and files. */
+    /** Returns the name of a setting in maps and files. {@code Setting.key} does the same, but would become API if it were public. */
     public static String name(Setting setting) {
         return setting.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

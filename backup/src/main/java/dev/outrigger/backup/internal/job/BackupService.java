@@ -167,6 +167,7 @@ public final class BackupService {
         if (last.equals(clientId) && !isLocked.get() && !isDecided.get()) {
             return last;
         }
+        // A commit between these two reads does no harm: the job itself never overwrites a manifest.
         try {
             Optional<Manifest> decided = manifests.read(last);
             if (decided.isEmpty()) {

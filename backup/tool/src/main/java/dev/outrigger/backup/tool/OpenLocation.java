@@ -211,6 +211,7 @@ final class OpenLocation {
         }
     }
 
+    /** Asks for the lock after the manifest. A commit in between changes only the wording of this error. */
     private ToolException absent(BackupId id) throws IOException {
         if (repository().locks().isLocked(id)) {
             return new ToolException(
