@@ -1,12 +1,12 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.host.BackupWarning;
+import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.FilesAtStart;
 import dev.outrigger.backup.internal.host.RestoreMarkerFile;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.host.TablesLeftClosed;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardFile;
@@ -136,7 +136,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
     }
 
     @Override
-    public List<TablesLeftClosed> closedTables() {
+    public List<ClosedTables> closedTables() {
         return List.of(reopening);
     }
 

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.host.TablesLeftClosed;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A job {@linkplain #suspend suspends} the attempts for a table before it calls the host for it. The host is never called under the lock of this
  * object. Safe for use by many threads.
  */
-final class TableReopener implements TablesLeftClosed {
+final class TableReopener implements ClosedTables {
 
     private static final Log LOG = Log.of("outrigger.backup");
 

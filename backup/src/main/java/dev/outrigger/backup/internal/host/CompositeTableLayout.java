@@ -64,7 +64,7 @@ public final class CompositeTableLayout implements TableLayout {
     public List<RestoreMarkerFile> markerFiles() throws IOException {
         List<RestoreMarkerFile> files = new ArrayList<>();
         for (TableLayout layout : all()) {
-            if (layout.closedTables().stream().allMatch(TablesLeftClosed::isUnused)) {
+            if (layout.closedTables().stream().allMatch(ClosedTables::isUnused)) {
                 files.addAll(layout.markerFiles());
             }
         }
@@ -75,17 +75,17 @@ public final class CompositeTableLayout implements TableLayout {
     @Override
     public List<FilesAtStart> filesAtStart() {
         return all().stream()
-                .filter(layout -> layout.closedTables().stream().allMatch(TablesLeftClosed::isUnused))
+                .filter(layout -> layout.closedTables().stream().allMatch(ClosedTables::isUnused))
                 .flatMap(layout -> layout.filesAtStart().stream())
                 .toList();
     }
 
     /** Returns the closed tables of the unused layouts, which the host may wrap. They can still turn out to belong to another node. */
     @Override
-    public List<TablesLeftClosed> closedTables() {
+    public List<ClosedTables> closedTables() {
         return all().stream()
                 .flatMap(layout -> layout.closedTables().stream())
-                .filter(TablesLeftClosed::isUnused)
+                .filter(ClosedTables::isUnused)
                 .toList();
     }
 }

@@ -90,7 +90,7 @@ public interface TableLayout {
     }
 
     /** Returns the closed tables of each data directory, for the node to watch. */
-    default List<TablesLeftClosed> closedTables() {
+    default List<ClosedTables> closedTables() {
         return List.of();
     }
 }

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.CompositeTableLayout;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.host.TablesLeftClosed;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
@@ -28,10 +28,10 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
     private static final String ACTION =
             "Fix the error shown in the outrigger.backup log, or restore the table. The node keeps trying to open it.";
 
-    private final List<TablesLeftClosed> own = new ArrayList<>();
+    private final List<ClosedTables> own = new ArrayList<>();
 
     /** Tables of this process that the source or the target may wrap. They count until another node claims them. */
-    private final List<TablesLeftClosed> perhapsWrapped = new ArrayList<>();
+    private final List<ClosedTables> perhapsWrapped = new ArrayList<>();
 
     private final RestoreObstacleCheck obstacles;
     private final ReadinessGate gate = ReadinessGate.opened(NAME);
@@ -48,7 +48,7 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
 
     /** Begins to watch the tables. */
     public void start() {
-        own.forEach(TablesLeftClosed::claim);
+        own.forEach(ClosedTables::claim);
         watched().forEach(tables -> tables.watch(listener));
         updateGate();
     }
@@ -77,13 +77,13 @@ public final class ClosedTablesCheck implements HealthCheck, AutoCloseable {
         watched().forEach(tables -> tables.unwatch(listener));
     }
 
-    private Stream<TablesLeftClosed> watched() {
+    private Stream<ClosedTables> watched() {
         return Stream.concat(own.stream(), perhapsWrapped.stream().filter(tables -> !tables.isClaimed()));
     }
 
     private void updateGate() {
         List<String> reasons = reasons();
-        boolean serves = reasons.isEmpty() || watched().anyMatch(TablesLeftClosed::hasOtherTable);
+        boolean serves = reasons.isEmpty() || watched().anyMatch(ClosedTables::hasOtherTable);
         synchronized (this) { // Only now, since the line above calls the host.
             if (!reasons.equals(reasons())) {
                 return; // The thread that has changed them updates the gate.

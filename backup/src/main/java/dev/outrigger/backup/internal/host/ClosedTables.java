@@ -4,7 +4,7 @@ import dev.outrigger.backup.spi.TableName;
 import java.util.List;
 
 /** The tables that a job has closed, and that the host has failed to open since. Safe for use by many threads. */
-public interface TablesLeftClosed {
+public interface ClosedTables {
 
     /** Returns the reason why each table is closed, sorted by table. Clients may read the texts. */
     List<String> reasons();
