@@ -343,8 +343,8 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /**
-     * Closes the queue. It accepts and starts no more tasks, asks running handlers to stop, and waits for them until its
-     * timeout. Their tasks continue after the next start, whether the handlers have stopped or not. No
+     * Closes the queue. It accepts and starts no more tasks, asks running handlers to stop, and waits for them until its {@linkplain
+     * TaskQueueBuilder#closeTimeout timeout}. Their tasks continue after the next start, whether the handlers have stopped or not. No
      * thread is interrupted. Listeners are told that there are no more events. A second call returns at once.
      */
     @Override

@@ -85,6 +85,13 @@ public final class TaskQueueBuilder {
         return this;
     }
 
+    /** Sets how many ended tasks are kept; the oldest are removed. Default: 1,000. */
+    public TaskQueueBuilder historyLimit(int number) {
+        Bounds.requireAtLeast(0, "history limit", number);
+        this.historyLimit = number;
+        return this;
+    }
+
     /**
      * Selects a few ended tasks that stay beyond the history limit, in addition to those of earlier calls. Default: none.
      *
@@ -106,6 +113,15 @@ public final class TaskQueueBuilder {
      */
     public TaskQueueBuilder saveOnRetry(Function<Task, Optional<String>> text) {
         this.savedOnRetry = requireNonNull(text, "text");
+        return this;
+    }
+
+    /** Sets how long {@link TaskQueue#close()} waits for handlers, at least 0. Default: 10 s. */
+    public TaskQueueBuilder closeTimeout(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("close timeout: " + duration + " (expected: >= 0)");
+        }
+        this.closeTimeout = duration;
         return this;
     }
 

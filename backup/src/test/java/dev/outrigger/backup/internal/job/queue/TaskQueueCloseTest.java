@@ -60,10 +60,11 @@ class TaskQueueCloseTest {
 
     @Test
     void aHandlerThatHangsDelaysNoOtherTypeAndCloseOnlyUntilItsTimeout() throws Exception {
-        TaskQueueBuilder builder = TaskQueue.builder(store);
-        builder.closeTimeout = Duration.ofMillis(50);
-        TaskQueue queue = started(
-                builder.workers(2).type("hangs", ANY, this::hang).type("works", ANY, context -> TaskResult.none()));
+        TaskQueue queue = started(TaskQueue.builder(store)
+                .workers(2)
+                .closeTimeout(Duration.ofMillis(50))
+                .type("hangs", ANY, this::hang)
+                .type("works", ANY, context -> TaskResult.none()));
         Task hung = queue.enqueue(TaskRequest.of("hangs", "1").priority(-1));
         started.await();
         Task second = queue.enqueue(TaskRequest.of("hangs", "2").priority(-1));

@@ -347,10 +347,7 @@ class TaskQueueTest {
 
     @Test
     void onlyTheLastEndedTasksAreKept() {
-        ManualTaskQueue manual = ManualTaskQueue.of(builder -> {
-            builder.historyLimit = 2;
-            return builder;
-        });
+        ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.historyLimit(2));
         Task first = manual.enqueue("note", "1");
         manual.enqueue("note", "2");
         manual.enqueue("note", "3");
