@@ -14,10 +14,12 @@ public class InvalidValueException extends IllegalArgumentException {
     /** These words are a format and must not change: the parsers of hosts write them too, since they cannot throw this type. */
     private static final String EXPECTED = "(expected: ";
 
+    /** Creates the error. {@code found} has the name and the value, such as {@code port: -1}. */
     public InvalidValueException(String found, String expected) {
         this(found, expected, null);
     }
 
+    /** Creates the error for a value that another parser has refused. */
     public InvalidValueException(String found, String expected, @Nullable Throwable cause) {
         super(found + " " + EXPECTED + expected + ")", cause);
     }

@@ -120,7 +120,7 @@ public final class OpsSidecarBuilder implements Registrar {
         return this;
     }
 
-    /** Reads a duration, or {@code none} as zero. It requires a unit, since a 30 that means minutes would be read as seconds. */
+    /** Reads a duration, or {@code none} as zero. It requires a unit, since 30 may mean seconds or minutes. */
     private static Duration durationWithUnit(String text) {
         if (TypedValues.is(text, "none")) {
             return Duration.ZERO;

@@ -27,7 +27,7 @@ public record HttpLimits(
     static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Common load balancers close an idle connection after 60 s, and they should be the first to close it. */
-    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(120);
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
     static final int MAX_HEADER_BYTES = 16 * 1024;

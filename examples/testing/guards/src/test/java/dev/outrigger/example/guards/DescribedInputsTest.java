@@ -100,9 +100,10 @@ class DescribedInputsTest {
     }
 
     private static Stream<String> inputsOf(CompiledType type) {
-        return READS.keySet().stream()
+        Stream<String> own = READS.keySet().stream()
                 .flatMap(kind -> type.stringsPassedTo(READS.get(kind)).map(name -> kind + " " + name))
                 .filter(input -> !input.matches(NO_PARAMETERS));
+        return type.calls(method("CatalogRoutes", "writer")) ? Stream.concat(own, Stream.of("query writer")) : own;
     }
 
     private static Set<String> described(Map<String, Object> document, String operations) {
