@@ -1,7 +1,6 @@
 /** Backs up the shards of a node to a directory or an S3 bucket, and restores them. */
 // The AWS SDK has no module descriptors. Its jars define their module names in their manifests. It is "static" because
-// a host that backs up
-// to directories only may leave it out.
+// a host that backs up to directories only may leave it out.
 @SuppressWarnings("requires-automatic")
 module dev.outrigger.backup {
     exports dev.outrigger.backup;

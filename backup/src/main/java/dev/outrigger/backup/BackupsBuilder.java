@@ -100,7 +100,7 @@ public final class BackupsBuilder {
     private boolean unconditionalAllowed;
     Throttle throttle = Throttle.NONE;
     OptionalLong bytesPerSecond = OptionalLong.empty();
-    /** Only {@code parallelShards(1)} lowers this limit. A machine with a single core can still send requests in parallel. */
+    /** Only {@code parallelShards(1)} lowers this limit. Even a single core can send requests in parallel. */
     int maxParallelRequests = Integer.MAX_VALUE;
 
     int parallelShards =
@@ -396,7 +396,7 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /** Returns the S3 settings. They allow a store without conditional writes if that was set here or in the S3 builder. */
+    /** Returns the S3 settings. They allow a store without conditional writes if either builder has allowed it. */
     S3Settings s3InUse() {
         return s3.toBuilder().allowUnconditionalStore(unconditionalAllowed).build();
     }
@@ -551,7 +551,7 @@ public final class BackupsBuilder {
                 keys.recipients().encrypt()));
     }
 
-    /** Returns a monotonic clock, so that a change of the system time does not affect leases, deadlines and backoffs. */
+    /** Returns a monotonic clock, so that a change of the system time affects no lease, deadline or backoff. */
     private InstantSource steadyClock() {
         LongSupplier nanos = nanoTime;
         Instant start = clock.instant();

@@ -79,15 +79,15 @@ public record Damage(Kind kind, Optional<PieceName> piece, String reason) {
     /**
      * Decodes a finding that any release has stored.
      *
-     * @param stated what the finding's field {@code state} says, which knows only missing and corrupt files
+     * @param storedKind what the finding's field {@code state} says, which knows only missing and corrupt files
      */
-    public static Damage decode(Kind stated, String reason) {
+    public static Damage decode(Kind storedKind, String reason) {
         Matcher subject = SUBJECT.matcher(reason);
         if (!subject.lookingAt()) {
-            return of(stated, reason);
+            return of(storedKind, reason);
         }
         boolean isUnread = reason.startsWith(CANNOT_BE_READ + ": ", subject.end());
-        return new Damage(isUnread ? Kind.UNREAD : stated, PieceName.parsePath(subject.group(1)), reason);
+        return new Damage(isUnread ? Kind.UNREAD : storedKind, PieceName.parsePath(subject.group(1)), reason);
     }
 
     /** Returns the path of what is damaged, given the file in which the damage was found. */

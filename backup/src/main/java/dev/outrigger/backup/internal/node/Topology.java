@@ -24,6 +24,7 @@ import java.util.Optional;
 /** All that differs between a node on its own and a member of a cluster. It is chosen once; no other code asks which of them this node is. */
 public interface Topology {
 
+    /** Creates the topology once the services of the node exist. */
     @FunctionalInterface
     interface Factory {
 

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import java.util.Locale;
 
+/** What a stored result of a verification says about a damaged file. */
 public enum DamagedFileState {
     /** The file does not exist. */
     MISSING,

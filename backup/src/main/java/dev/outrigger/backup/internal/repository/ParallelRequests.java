@@ -29,6 +29,7 @@ public final class ParallelRequests {
         R ask(T item) throws IOException;
     }
 
+    /** Sends the requests for one item. */
     @FunctionalInterface
     public interface Action<T> {
         void run(T item) throws IOException;

@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ExactInputStream;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.Resumable;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
@@ -17,7 +18,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /** Reads one version of an object from any position. Immutable. */
-final class S3Content implements ResumingInputStream.Source {
+final class S3Content implements Resumable.Source {
 
     private final S3Bucket bucket;
     private final StoredObject object;

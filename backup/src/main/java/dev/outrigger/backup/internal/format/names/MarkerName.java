@@ -20,6 +20,7 @@ public record MarkerName(BackupId id, Kind kind, String key) implements BackupRe
             + Stream.of(Kind.values()).map(kind -> kind.label).collect(Collectors.joining("|"))
             + ")-([0-9a-f-]{32,36})\\.json");
 
+    /** What is being done with the marked backup. */
     public enum Kind {
         /** A restore uses the backup. */
         RESTORE("restore"),

@@ -13,6 +13,7 @@ import java.util.Locale;
  */
 public record TaskEvent(long id, Kind kind, Instant time, Task task, String line) {
 
+    /** What the event reports. */
     public enum Kind {
 
         /** The state has changed, or a new watcher gets the current one. */

@@ -18,6 +18,7 @@ public final class TaskRefusedException extends IllegalStateException implements
         return reason;
     }
 
+    /** Why the queue has refused the task. */
     public enum Reason {
 
         /** Too many tasks are waiting. */

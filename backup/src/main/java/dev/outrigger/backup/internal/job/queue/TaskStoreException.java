@@ -19,6 +19,7 @@ public final class TaskStoreException extends IllegalStateException implements E
         return reason;
     }
 
+    /** Why the store of tasks has failed. */
     public enum Reason {
 
         /** Another process, or another instance in this process, uses the store. */

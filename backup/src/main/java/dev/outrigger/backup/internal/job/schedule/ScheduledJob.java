@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** A job that runs on a schedule. */
 public record ScheduledJob(Kind kind, Location location) {
 
+    /** What the job does. */
     public enum Kind {
         /** Makes a backup of all tables. */
         BACKUP("backup"),

@@ -78,6 +78,7 @@ public final class ClusterTopology implements Topology {
         this.latestSharing = latest.sharing(services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING));
     }
 
+    /** Creates the topology of a member. */
     public record Factory(ClusterContext cluster) implements Topology.Factory {
 
         /** One task at a time writes shards for coordinators, and one tests their restore. */

@@ -137,6 +137,7 @@ public final class ErrorMapping {
                         .asException();
     }
 
+    /** Parses a part of a request. */
     @FunctionalInterface
     public interface Parser<T> {
 

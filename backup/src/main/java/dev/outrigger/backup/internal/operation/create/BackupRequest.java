@@ -30,6 +30,7 @@ public record BackupRequest(
         Optional<RuleName> rule,
         Requester requester) {
 
+    /** Who has asked for the backup. */
     public enum Requester {
         OPERATOR,
         SCHEDULE,

@@ -60,7 +60,6 @@ public final class ClearTextGuard {
      * Returns why an attempt must not write an unencrypted backup, with the remedy; empty if it may.
      *
      * @param members the answers of the other members
-     * @param index of the writer
      * @param lock that an earlier attempt has left
      * @throws IOException if the store fails, so that nothing is known
      */

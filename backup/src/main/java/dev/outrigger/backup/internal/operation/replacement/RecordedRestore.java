@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
  * @param location of the backup; empty after a restore by the tool, which may have another name for it, until the node has found the backup
  * @param backupTime distinguishes the tool's backup from one with the same id at another location
  * @param tables without those that a later restore has replaced
- * @param time of the restore
  */
 record RecordedRestore(
         BackupId backup,

@@ -108,7 +108,7 @@ public record ReplacementState(
                                 .strings("tables", sorted(last.tables())));
     }
 
-    /** @throws IOException if the fields are malformed, or of a later version */
+    /** Reads a stored state. Fails if the fields are malformed, or of a later version. */
     public static ReplacementState read(JsonObject json) throws IOException {
         try {
             if (json.longValue("format_version") != FORMAT_VERSION) {

@@ -40,6 +40,7 @@ public final class StoreWaitTracker {
     private volatile long activeAt;
     private volatile boolean ended;
 
+    /** A call that may wait for the store. */
     @FunctionalInterface
     public interface Call<T, E extends Exception> {
 
