@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
-import dev.outrigger.backup.internal.base.encryption.Identities;
-import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
-import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.encryption.Identities;
+import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.node.KeysCheck;

@@ -2,11 +2,12 @@ package dev.outrigger.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.base.encryption.KeyFile;
-import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
-import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
+import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.archive.tar.ZstdNativeLibrary;
+import dev.outrigger.backup.internal.format.encryption.KeyFile;
+import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -19,7 +20,6 @@ import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.backup.internal.node.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;

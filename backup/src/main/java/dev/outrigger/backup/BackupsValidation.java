@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;

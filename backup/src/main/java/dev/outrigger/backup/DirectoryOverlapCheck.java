@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;

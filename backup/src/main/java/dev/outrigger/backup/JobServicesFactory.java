@@ -1,5 +1,12 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.job.BackupRestoreOrder;
 import dev.outrigger.backup.internal.job.BackupTask;
@@ -20,13 +27,6 @@ import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
-import dev.outrigger.backup.internal.repository.context.RestorePriority;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonReader;

@@ -2,10 +2,10 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.KeySources.InFile;
 import dev.outrigger.backup.KeySources.Source;
-import dev.outrigger.backup.internal.base.encryption.KeyFile;
-import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
-import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
-import dev.outrigger.backup.internal.base.encryption.TimedKeyReader;
+import dev.outrigger.backup.internal.format.encryption.KeyFile;
+import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
+import dev.outrigger.backup.internal.format.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.calendar.CronExpression;
+import dev.outrigger.backup.internal.host.calendar.CronExpression;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.repository.context.JobRestrictions;
+import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;

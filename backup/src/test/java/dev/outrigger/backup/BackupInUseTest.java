@@ -9,7 +9,7 @@ import static dev.outrigger.backup.TestNode.problem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore.Operation;

@@ -4,8 +4,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.node.cluster.ShardTask;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.LogCapture;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.repository.context.Ticker;
+import dev.outrigger.backup.internal.context.Ticker;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -4,9 +4,9 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.job.queue.TaskCodec;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.s3.FakeS3;

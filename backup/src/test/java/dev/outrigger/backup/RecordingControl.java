@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import java.util.ArrayList;
 import java.util.List;
 

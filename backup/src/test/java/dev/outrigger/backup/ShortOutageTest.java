@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.node.LocationCheck;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore.Hook;

@@ -5,8 +5,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
-import dev.outrigger.backup.internal.base.encryption.Identities;
-import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Identities;
+import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.secrets.SecretValue;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;

@@ -2,7 +2,7 @@ package dev.outrigger.backup;
 
 import static dev.outrigger.backup.TestNode.jobIdOf;
 
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
+import dev.outrigger.backup.internal.context.OutageTracker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Diagnosis;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;

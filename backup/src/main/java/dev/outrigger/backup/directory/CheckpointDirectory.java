@@ -1,7 +1,7 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
-import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.log.Log;

@@ -3,8 +3,8 @@ package dev.outrigger.backup.directory;
 import static dev.outrigger.backup.internal.host.TableException.quoted;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
-import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.context.CurrentJob;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.repository.context.CurrentJob;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.concurrent.Waits;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
-import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;

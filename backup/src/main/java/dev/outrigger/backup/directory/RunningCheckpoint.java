@@ -2,10 +2,10 @@ package dev.outrigger.backup.directory;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
+import dev.outrigger.backup.internal.context.CurrentJob;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.repository.context.CurrentJob;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.concurrent.Waits;
 import dev.outrigger.log.Log;
 import java.io.IOException;

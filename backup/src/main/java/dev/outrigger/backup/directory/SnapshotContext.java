@@ -3,8 +3,8 @@ package dev.outrigger.backup.directory;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.IdleFileCheck;
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static dev.outrigger.backup.internal.host.TableException.quoted;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles.Use;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.file.internal.FileFailures;

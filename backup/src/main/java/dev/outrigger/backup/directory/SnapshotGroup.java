@@ -3,7 +3,7 @@ package dev.outrigger.backup.directory;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.FileHeadAndTail;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.FileHeadAndTail;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.file.internal.FileFailures;
 import java.io.IOException;

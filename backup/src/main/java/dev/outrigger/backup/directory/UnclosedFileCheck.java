@@ -1,6 +1,6 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.spi;
 
-import dev.outrigger.backup.internal.base.disk.FileHeadAndTail;
-import dev.outrigger.backup.internal.base.disk.FileIdentity;
-import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
-import dev.outrigger.backup.internal.base.disk.ImmutableFile;
+import dev.outrigger.backup.internal.disk.FileHeadAndTail;
+import dev.outrigger.backup.internal.disk.FileIdentity;
+import dev.outrigger.backup.internal.disk.IdleFileCheck;
+import dev.outrigger.backup.internal.disk.ImmutableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

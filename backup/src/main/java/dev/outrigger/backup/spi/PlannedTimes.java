@@ -2,7 +2,7 @@ package dev.outrigger.backup.spi;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.base.calendar.CronExpression;
+import dev.outrigger.backup.internal.host.calendar.CronExpression;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.store;
 
-import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
+import dev.outrigger.backup.internal.disk.BlockOutputStream;
 import dev.outrigger.backup.store.StoreException.Kind;
 import java.io.IOException;
 import java.util.Objects;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableLayout;

@@ -7,10 +7,10 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.base.disk.FileIdentity;
-import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
-import dev.outrigger.backup.internal.base.disk.ImmutableFile;
-import dev.outrigger.backup.internal.base.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.FileIdentity;
+import dev.outrigger.backup.internal.disk.IdleFileCheck;
+import dev.outrigger.backup.internal.disk.ImmutableFile;
+import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableSnapshot;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.Ticker;
+import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.Ticker;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.simulator.Coverage.Event;
 import dev.outrigger.backup.store.MemoryStore.Step;
 import java.io.IOException;

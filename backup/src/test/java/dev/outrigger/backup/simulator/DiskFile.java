@@ -1,8 +1,8 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.base.disk.FileIdentity;
-import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
-import dev.outrigger.backup.internal.base.disk.ImmutableFile;
+import dev.outrigger.backup.internal.disk.FileIdentity;
+import dev.outrigger.backup.internal.disk.IdleFileCheck;
+import dev.outrigger.backup.internal.disk.ImmutableFile;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;
 import java.io.InputStream;

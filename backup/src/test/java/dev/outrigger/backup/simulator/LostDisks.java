@@ -1,10 +1,10 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.retention.Holds;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.store.MemoryStore;

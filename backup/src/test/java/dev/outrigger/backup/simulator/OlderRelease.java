@@ -1,5 +1,7 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -12,8 +14,6 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;

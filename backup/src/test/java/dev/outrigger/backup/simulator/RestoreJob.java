@@ -1,5 +1,6 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.base.disk.FileIdentity;
+import dev.outrigger.backup.internal.disk.FileIdentity;
 import dev.outrigger.backup.spi.TableName;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,9 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
@@ -18,9 +21,6 @@ import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.store.MemoryStore;
 
 /** A job of a node, which makes several attempts. After the death of its process, the next attempt is in another one. */

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.node.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.node.cluster.MemberClient;
 import dev.outrigger.backup.internal.node.cluster.ReusableShards;
@@ -8,9 +11,6 @@ import dev.outrigger.backup.internal.node.cluster.ShardBackupResult;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;

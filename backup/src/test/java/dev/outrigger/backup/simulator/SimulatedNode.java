@@ -1,6 +1,9 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.ManualTicker;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.Product;
@@ -10,9 +13,6 @@ import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard
 import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.KnownTombstones;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.naming.LibraryNames;

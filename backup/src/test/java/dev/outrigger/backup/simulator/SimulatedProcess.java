@@ -1,9 +1,9 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;

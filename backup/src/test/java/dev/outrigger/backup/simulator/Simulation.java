@@ -1,11 +1,11 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.simulator;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.operation.verify.VerifyAll;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static dev.outrigger.backup.internal.host.UnixFileAttributes.OWNER;
 import static dev.outrigger.backup.internal.host.UnixFileAttributes.SETGID;
 import static dev.outrigger.backup.internal.host.UnixFileAttributes.STICKY;
 
-import dev.outrigger.backup.internal.base.disk.ParallelFileSync;
+import dev.outrigger.backup.internal.disk.ParallelFileSync;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.file.internal.DurableFile;

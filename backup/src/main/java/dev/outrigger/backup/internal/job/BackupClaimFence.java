@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.job;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.RestoreFence;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.task.Task;

@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -15,8 +17,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;

@@ -2,6 +2,10 @@ package dev.outrigger.backup.internal.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
@@ -13,10 +17,6 @@ import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;

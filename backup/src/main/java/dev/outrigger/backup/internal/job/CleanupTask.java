@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
@@ -10,7 +11,6 @@ import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedTestRestore;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SeriesSize;

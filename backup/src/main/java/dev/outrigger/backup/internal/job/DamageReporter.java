@@ -1,5 +1,10 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.DamageListener;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -7,11 +12,6 @@ import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.DamageListener;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.log.Log;

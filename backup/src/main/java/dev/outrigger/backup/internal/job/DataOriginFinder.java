@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.restore.TableExistenceUnknownException;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
@@ -9,9 +12,6 @@ import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
@@ -10,8 +12,6 @@ import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;

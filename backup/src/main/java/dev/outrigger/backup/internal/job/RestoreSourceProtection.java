@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
@@ -9,9 +12,6 @@ import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;

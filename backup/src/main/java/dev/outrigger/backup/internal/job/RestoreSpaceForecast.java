@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
-import static dev.outrigger.backup.internal.repository.context.ReadableUnits.size;
+import static dev.outrigger.backup.internal.context.ReadableUnits.size;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;

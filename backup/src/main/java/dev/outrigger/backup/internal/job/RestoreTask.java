@@ -2,6 +2,9 @@ package dev.outrigger.backup.internal.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
@@ -11,9 +14,6 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.operation.restore.TableState;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -23,9 +26,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.RestoreId;

@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.metrics.LocationSummary;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException.Reason;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;

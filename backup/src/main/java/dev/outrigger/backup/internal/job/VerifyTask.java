@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.operation.verify.ResultWriter;
 import dev.outrigger.backup.internal.operation.verify.VerifyAll;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;

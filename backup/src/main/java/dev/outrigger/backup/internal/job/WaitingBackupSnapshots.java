@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
+import dev.outrigger.backup.internal.context.Ticker;
 import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
-import dev.outrigger.backup.internal.repository.context.Ticker;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.task.TaskId;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
-import dev.outrigger.backup.internal.base.encryption.ReloadingIdentities;
+import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;

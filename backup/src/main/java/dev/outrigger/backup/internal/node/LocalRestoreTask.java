@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.job.BackupClaim;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.job.BackupService;
@@ -24,8 +26,6 @@ import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.operation.restore.TableExistenceUnknownException;
 import dev.outrigger.backup.internal.operation.restore.TableTestRestore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.job.queue.TaskQuery;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.backup.internal.repository.context.ReadableUnits;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskState;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.format.names.MarkerName.Kind;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;

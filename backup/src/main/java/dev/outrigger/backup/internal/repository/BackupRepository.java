@@ -1,6 +1,10 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -8,10 +12,6 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.pieces.StoredFileReader;

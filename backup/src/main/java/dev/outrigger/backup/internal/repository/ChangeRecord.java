@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;

@@ -1,18 +1,18 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
-import dev.outrigger.backup.internal.base.encryption.Identities;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.encryption.Identities;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.pieces.StoredFileReader;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.format.names.DataFileName.EncryptedArchive;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

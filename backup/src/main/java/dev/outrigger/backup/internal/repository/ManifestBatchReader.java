@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

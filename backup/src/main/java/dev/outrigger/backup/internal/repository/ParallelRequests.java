@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.disk.IoAction;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.disk.IoAction;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;

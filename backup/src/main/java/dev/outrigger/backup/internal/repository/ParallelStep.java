@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.repository;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.base.disk.IoAction;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.disk.IoAction;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.repository.Prefetch.Item;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.store.ObjectName;

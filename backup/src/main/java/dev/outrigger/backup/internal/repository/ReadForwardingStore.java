@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.repository.RetryingListing.Listing;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;

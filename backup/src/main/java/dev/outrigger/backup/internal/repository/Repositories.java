@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
-import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.encryption.Identities;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ExplainedException;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.repository.context.Retries.Tries;
+import dev.outrigger.backup.internal.context.Retries.Tries;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.Resumable;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.repository.context.Retries.Tries;
+import dev.outrigger.backup.internal.context.Retries.Tries;
 import dev.outrigger.backup.store.ObjectStore.Visitor;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;

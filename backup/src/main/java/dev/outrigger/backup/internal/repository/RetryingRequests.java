@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.Retries.Tries;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
-import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.Retries.Tries;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

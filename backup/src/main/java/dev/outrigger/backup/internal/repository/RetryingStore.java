@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.repository.RetryingListing.Listing;
-import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectExistsException;

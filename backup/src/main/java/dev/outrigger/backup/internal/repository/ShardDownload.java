@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceInput;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.concurrent.DaemonThreadPool;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.IoAction;
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.IoAction;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.repository.RetryingListing.Listing;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;

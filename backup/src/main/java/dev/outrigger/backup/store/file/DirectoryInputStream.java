@@ -1,6 +1,6 @@
 package dev.outrigger.backup.store.file;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.file.DiskErrors.Access;
 import dev.outrigger.file.internal.FileFailures;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.store.file;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ExactInputStream;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.store.file;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.Resumable;
 import java.io.IOException;
 import java.io.InputStream;

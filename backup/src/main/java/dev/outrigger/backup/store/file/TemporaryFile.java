@@ -1,6 +1,6 @@
 package dev.outrigger.backup.store.file;
 
-import dev.outrigger.backup.internal.base.disk.SyncingOutputStream;
+import dev.outrigger.backup.internal.disk.SyncingOutputStream;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.Resumable;
 import dev.outrigger.backup.store.StoreException;

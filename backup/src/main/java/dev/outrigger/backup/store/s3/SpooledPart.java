@@ -1,7 +1,7 @@
 package dev.outrigger.backup.store.s3;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.UnnamedTempFiles;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.UnnamedTempFiles;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;

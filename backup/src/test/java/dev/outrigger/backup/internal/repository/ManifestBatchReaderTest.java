@@ -3,12 +3,12 @@ package dev.outrigger.backup.internal.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader.Entry;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.ReadableUnits;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
-import dev.outrigger.backup.internal.repository.context.ReadableUnits;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
+import dev.outrigger.backup.internal.context.OutageTracker;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.base.encryption.Identities;
-import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.format.encryption.Identities;
+import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.settings.Setting;
 import java.io.FileNotFoundException;

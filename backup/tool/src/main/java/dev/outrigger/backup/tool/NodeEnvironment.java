@@ -1,7 +1,7 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.base.encryption.KeyFile;
-import dev.outrigger.backup.internal.base.encryption.KeySettings;
+import dev.outrigger.backup.internal.format.encryption.KeyFile;
+import dev.outrigger.backup.internal.format.encryption.KeySettings;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.s3.S3Environment;
 import dev.outrigger.settings.Setting;

@@ -1,7 +1,8 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.format.archive.tar.ZstdNativeLibrary;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.internal.operation.verify.BackupReader;
 import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;

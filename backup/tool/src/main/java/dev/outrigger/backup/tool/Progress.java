@@ -1,6 +1,6 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.context.JobControl;
 import java.io.PrintStream;
 import java.util.Optional;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.tool;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.Ticker;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;

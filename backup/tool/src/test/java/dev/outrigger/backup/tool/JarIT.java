@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.encryption.ParsedRecipients;
+import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
 import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ProjectFiles;

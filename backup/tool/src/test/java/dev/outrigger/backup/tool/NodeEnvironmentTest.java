@@ -2,7 +2,7 @@ package dev.outrigger.backup.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
+import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.testing.ChildJvm;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.json.JsonReader;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.outrigger.example.kv;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.format.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.backup.internal.base.disk.ParallelFileSync;
-import dev.outrigger.backup.internal.base.disk.SyncingOutputStream;
+import dev.outrigger.backup.internal.disk.ParallelFileSync;
+import dev.outrigger.backup.internal.disk.SyncingOutputStream;
 import dev.outrigger.backup.internal.host.RestorePathMapper;
 import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.file.internal.FileModes;

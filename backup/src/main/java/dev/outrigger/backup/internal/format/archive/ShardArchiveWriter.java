@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.format.archive;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveOutput;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.CompressedOutput;
@@ -8,6 +7,7 @@ import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.archive.tar.EntryName;
 import dev.outrigger.backup.internal.format.archive.tar.TarHeader;
 import dev.outrigger.backup.internal.format.archive.tar.TarSink;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;

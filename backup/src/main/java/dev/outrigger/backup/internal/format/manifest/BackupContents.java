@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.manifest;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.format.manifest;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.manifest;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.outrigger.backup.internal.base.encryption.KeyFile;
+import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.file.UnusableFileException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.names;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.Optional;

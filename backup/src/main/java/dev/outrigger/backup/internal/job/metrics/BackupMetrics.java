@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job.metrics;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.result.BackupResult;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.CompletedTestRestore;
 import dev.outrigger.backup.internal.repository.DamagedFileState;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Group;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Total;
 import dev.outrigger.backup.store.Location;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.metrics;
 
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;

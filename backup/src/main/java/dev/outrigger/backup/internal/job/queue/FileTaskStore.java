@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
-import dev.outrigger.backup.internal.base.state.DocumentStore;
+import dev.outrigger.backup.internal.disk.IoCall;
+import dev.outrigger.backup.internal.disk.state.DocumentStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
 import dev.outrigger.backup.store.file.DiskErrors;
 import dev.outrigger.task.Task;

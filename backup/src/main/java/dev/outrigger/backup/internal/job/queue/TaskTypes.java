@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.repository.context.TransferSlot;
+import dev.outrigger.backup.internal.context.TransferSlot;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;

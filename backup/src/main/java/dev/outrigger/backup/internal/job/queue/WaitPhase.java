@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.text.Excerpt;
 import java.util.OptionalLong;

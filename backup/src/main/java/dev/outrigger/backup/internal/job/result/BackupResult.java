@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job.result;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.job.result.TableResults.Table;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupStatistic;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.task.TaskId;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.job.result;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.operation.restore.RestorePreview;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;

@@ -1,7 +1,8 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.JobServices;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;

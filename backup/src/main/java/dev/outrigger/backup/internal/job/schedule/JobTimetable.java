@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.DurationText;
-import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.host.calendar.DurationText;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.DurationRange;
-import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.host.calendar.DurationRange;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.internal.repository.retention.KeptText;
 import dev.outrigger.backup.spi.BackupPolicy;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskId;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.CronMistakes;
-import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.internal.host.calendar.CronMistakes;
+import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
 import dev.outrigger.backup.spi.PlannedTimes;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.context.ReadableUnits;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.job.BackupTask;
-import dev.outrigger.backup.internal.repository.context.ReadableUnits;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskState;

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
@@ -10,9 +13,6 @@ import dev.outrigger.backup.internal.operation.create.ShardBackup;
 import dev.outrigger.backup.internal.operation.create.ShardWithFiles;
 import dev.outrigger.backup.internal.operation.create.ShardWorkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.repository.series.BaseCache;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -79,7 +79,7 @@ public final class AssignedShardBackup {
      *
      * @return the written shards, and the ids of shards that this member does not lead
      * @throws BackupConflictException if the backup is not being written any more
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws dev.outrigger.backup.store.StoreException if the store fails, or a file exists already
      * @throws Exception if the host fails
      */

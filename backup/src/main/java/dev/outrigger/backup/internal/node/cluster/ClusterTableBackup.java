@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.format.names.BackupNames;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.internal.operation.create.RunningTables;
 import dev.outrigger.backup.internal.operation.create.TableBackup;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.job.DataOriginFinder;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupReference;

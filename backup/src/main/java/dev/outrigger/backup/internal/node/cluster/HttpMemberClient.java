@@ -3,6 +3,8 @@ package dev.outrigger.backup.internal.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
@@ -15,8 +17,6 @@ import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementState;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;

@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.log.Log;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.node.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.json.JsonFormatException;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;

@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.node.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
@@ -9,8 +11,6 @@ import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;

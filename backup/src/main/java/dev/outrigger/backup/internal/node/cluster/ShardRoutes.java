@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.node.http.BackupRequestBody;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.ErrorMapping;
 import dev.outrigger.backup.internal.node.http.JobResponse;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Request;

@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.job.JobAttempt;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.TaskControl;
@@ -8,10 +12,6 @@ import dev.outrigger.backup.internal.node.http.JobTree;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.store.StoreErrorFormat;

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupService;
@@ -10,8 +12,6 @@ import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementNotice;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.log.Log;

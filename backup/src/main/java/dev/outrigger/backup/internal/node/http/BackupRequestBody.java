@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.JsonBody;

@@ -2,12 +2,12 @@ package dev.outrigger.backup.internal.node.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.SavedAttemptData;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;

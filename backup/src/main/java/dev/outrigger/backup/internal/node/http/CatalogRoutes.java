@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Method;

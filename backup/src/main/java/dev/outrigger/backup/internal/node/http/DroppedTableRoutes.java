@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.DroppedTableService;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Method;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node.http;
 
-import dev.outrigger.backup.internal.base.encryption.Identities;
+import dev.outrigger.backup.internal.format.encryption.Identities;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing.Listing;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.StoredBackupService;
@@ -9,7 +10,6 @@ import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePreview;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
+import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;

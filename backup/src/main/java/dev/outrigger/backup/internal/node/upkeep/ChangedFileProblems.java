@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.repository.ChangeRecord;
 import dev.outrigger.backup.internal.repository.ChangeRecords;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.retention.CopyBeforeChange;
 import dev.outrigger.backup.internal.repository.retention.TableChangeRecords;
 import dev.outrigger.text.Excerpt;

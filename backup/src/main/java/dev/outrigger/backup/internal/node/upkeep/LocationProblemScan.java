@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;

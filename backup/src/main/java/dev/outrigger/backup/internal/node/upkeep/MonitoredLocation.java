@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskState;

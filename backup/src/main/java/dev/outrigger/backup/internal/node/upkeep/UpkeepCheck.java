@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;

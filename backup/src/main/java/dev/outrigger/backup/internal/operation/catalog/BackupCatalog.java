@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.operation.catalog;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.catalog;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.catalog.CatalogScan.Found;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups.Summary;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.series.BaseCache;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.log.Log;

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
@@ -17,9 +20,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
 import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.WriterIndex;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.series.BaseCache;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;

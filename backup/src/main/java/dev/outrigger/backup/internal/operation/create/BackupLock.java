@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
@@ -11,8 +13,6 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.create.LockWriteSchedule.Progress;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreFullException;

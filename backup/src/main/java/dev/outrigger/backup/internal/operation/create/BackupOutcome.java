@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.BackupWarning;
-import dev.outrigger.backup.internal.repository.context.JobOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

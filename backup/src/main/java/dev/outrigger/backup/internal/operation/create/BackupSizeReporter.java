@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.spi.TableName;
 import java.util.Collection;
 import java.util.HashSet;

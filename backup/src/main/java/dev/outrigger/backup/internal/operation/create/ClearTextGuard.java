@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;

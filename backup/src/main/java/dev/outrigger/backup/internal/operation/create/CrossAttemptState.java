@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
@@ -10,9 +13,6 @@ import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.log.Log;

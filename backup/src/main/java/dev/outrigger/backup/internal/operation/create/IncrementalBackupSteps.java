@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.names.SeriesId;
@@ -7,9 +10,6 @@ import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.verify.ResultWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.series.PieceSweep;
 import dev.outrigger.backup.internal.repository.series.SeriesChoice;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;

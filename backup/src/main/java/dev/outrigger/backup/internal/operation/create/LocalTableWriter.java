@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.CurrentJob;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.operation.create.CrossAttemptState.OpenTable;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.CurrentJob;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.Ticker;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.Ticker;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.IoCall;
 import java.io.IOException;
 
 /**

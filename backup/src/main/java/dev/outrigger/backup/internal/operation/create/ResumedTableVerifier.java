@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelCalls;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.operation.create.CrossAttemptState.OpenTable;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.concurrent.DaemonThreadPool;

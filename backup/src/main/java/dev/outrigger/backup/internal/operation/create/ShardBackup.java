@@ -1,6 +1,9 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
@@ -14,9 +17,6 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.internal.repository.pieces.PieceWriter;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.spi.ShardDescription;

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.base.disk.FileIdentity;
-import dev.outrigger.backup.internal.base.disk.ImmutableFile;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.knownfiles.KnownShardUpdate;
+import dev.outrigger.backup.internal.disk.FileIdentity;
+import dev.outrigger.backup.internal.disk.ImmutableFile;
 import dev.outrigger.backup.internal.format.archive.FileSkipping;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownShardUpdate;
 import dev.outrigger.backup.internal.repository.pieces.PieceWriter;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.create;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.ParallelCalls;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.concurrent.Waits;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;

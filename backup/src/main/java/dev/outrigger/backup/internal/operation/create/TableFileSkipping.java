@@ -1,19 +1,19 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.context.knownfiles.KnownLocation;
+import dev.outrigger.backup.internal.context.knownfiles.KnownShardUpdate;
+import dev.outrigger.backup.internal.context.knownfiles.UnrecordedFileChanges.Finding;
+import dev.outrigger.backup.internal.disk.IdleFileCheck;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownLocation;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownShardUpdate;
-import dev.outrigger.backup.internal.repository.knownfiles.UnrecordedFileChanges.Finding;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreException;

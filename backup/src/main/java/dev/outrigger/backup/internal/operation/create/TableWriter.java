@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;

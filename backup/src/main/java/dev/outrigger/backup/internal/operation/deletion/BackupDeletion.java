@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -15,10 +19,6 @@ import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.RecordFiles;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
@@ -211,7 +211,7 @@ public final class BackupDeletion {
     /**
      * Removes the files of a deleted backup. Does nothing if there are none, or the backup is not deleted.
      *
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped; the next call continues
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next call continues
      * @throws IOException if the store fails; the next call continues
      */
     public CleanupResult finish(BackupId id, JobControl control) throws IOException {

@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
@@ -8,10 +12,6 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
@@ -75,7 +75,7 @@ public final class BackupExpiration {
      *
      * @param rule of the location, if it has one
      * @return the backups that were deleted
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
     public List<BackupId> run(Optional<RetentionRule> rule) throws IOException {
@@ -172,7 +172,7 @@ public final class BackupExpiration {
      *
      * @return the backups that were deleted
      * @throws RejectedRequestException with {@code UNUSABLE} if a manifest of the writer is unreadable
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
     public List<BackupId> run(BackupSelection selection) throws IOException, RejectedRequestException {

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -7,8 +9,6 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.series.PieceSweep;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -15,10 +19,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.OrphanFinder;
 import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.StoredObject;
@@ -102,7 +102,7 @@ public final class LocationCleanup {
      * Runs the cleanup.
      *
      * @param givenUp an unfinished backup that an operator aborts, because its writer is dead
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped; the next cleanup continues
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next cleanup continues
      * @throws IOException if the store fails; the next cleanup continues
      */
     public CleanupResult run(Optional<BackupId> givenUp) throws IOException {

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.series.IdleWriterCheck;
 import java.io.IOException;
 import java.util.Optional;

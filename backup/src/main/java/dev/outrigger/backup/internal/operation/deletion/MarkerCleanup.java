@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.operation.deletion;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
@@ -7,8 +9,6 @@ import dev.outrigger.backup.internal.format.names.MarkerName.Kind;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,7 +54,7 @@ public final class MarkerCleanup {
      * Runs the cleanup, and warns of restores that have used a backup for more than a day.
      *
      * @return for how long the oldest restore has used its backup; zero if there is none
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails; the next cleanup continues
      */
     public Duration run() throws IOException {

@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -8,10 +12,6 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests.State;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.repository.retention.Holds;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.spi.TableName;

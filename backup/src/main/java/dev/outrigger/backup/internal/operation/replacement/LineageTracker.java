@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.log.Log;

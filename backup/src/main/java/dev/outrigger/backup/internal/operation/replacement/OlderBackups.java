@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.Product;
@@ -10,8 +12,6 @@ import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.Holds;
 import java.io.IOException;
 import java.util.Comparator;

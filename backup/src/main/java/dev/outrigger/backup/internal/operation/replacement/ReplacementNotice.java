@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.ReadableUnits;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.text.Sentences;

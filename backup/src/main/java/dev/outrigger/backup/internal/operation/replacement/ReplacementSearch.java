@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackgroundCall;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
-import dev.outrigger.backup.internal.repository.context.JobRestrictions;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonFormatException;

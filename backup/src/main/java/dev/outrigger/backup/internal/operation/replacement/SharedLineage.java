@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.restore;
 
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

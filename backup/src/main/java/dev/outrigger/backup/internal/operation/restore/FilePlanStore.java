@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.restore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.base.state.DocumentStore;
+import dev.outrigger.backup.internal.disk.state.DocumentStore;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;

@@ -1,5 +1,10 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -10,11 +15,6 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;

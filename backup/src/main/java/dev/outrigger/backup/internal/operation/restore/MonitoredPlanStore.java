@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.restore;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.ExplainedException;

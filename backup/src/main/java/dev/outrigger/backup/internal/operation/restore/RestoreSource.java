@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ShardDownload;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;

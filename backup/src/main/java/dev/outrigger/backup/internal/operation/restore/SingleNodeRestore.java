@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.repository.ShardDownload;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;

@@ -1,5 +1,12 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -7,13 +14,6 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
-import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;

@@ -1,15 +1,15 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.context.ReadableUnits;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner.LocalShards;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.ReadableUnits;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;

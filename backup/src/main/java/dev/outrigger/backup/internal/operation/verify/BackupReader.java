@@ -1,5 +1,9 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
@@ -14,10 +18,6 @@ import dev.outrigger.backup.internal.repository.Prefetch;
 import dev.outrigger.backup.internal.repository.ShardDownload;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;
@@ -70,7 +70,7 @@ public final class BackupReader {
      * Verifies one backup. A file {@linkplain BackupRepository#isDoubt in doubt} counts as damaged.
      *
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, or is deleted meanwhile
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails, or has archived files of the backup; there is no result then
      */
     public VerificationResult run(BackupId id) throws IOException, RejectedRequestException {

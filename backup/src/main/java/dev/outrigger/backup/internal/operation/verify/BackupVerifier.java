@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
@@ -15,9 +18,6 @@ import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.Sentences;
@@ -91,7 +91,7 @@ public final class BackupVerifier {
      * Verifies one backup. Succeeds even if the result cannot be stored.
      *
      * @throws RejectedRequestException with {@code NOT_FOUND} if the backup does not exist, or is deleted meanwhile
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails while the backup is read; there is no result then
      */
     public Verified verify(BackupId id) throws IOException, RejectedRequestException {

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.verify;
 
-import dev.outrigger.backup.internal.base.disk.UnnamedTempFiles;
+import dev.outrigger.backup.internal.disk.UnnamedTempFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

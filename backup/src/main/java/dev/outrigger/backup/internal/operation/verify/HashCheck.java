@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -7,8 +9,6 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Prefetch;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;

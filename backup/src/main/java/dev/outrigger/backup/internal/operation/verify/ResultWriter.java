@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
@@ -13,8 +15,6 @@ import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;

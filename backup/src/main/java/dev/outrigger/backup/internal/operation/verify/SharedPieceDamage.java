@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListReader;

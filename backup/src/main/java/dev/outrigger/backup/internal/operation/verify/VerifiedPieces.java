@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.verify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.file.internal.Digests;
 import dev.outrigger.text.IoCause;

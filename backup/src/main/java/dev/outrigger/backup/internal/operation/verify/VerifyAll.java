@@ -2,6 +2,9 @@ package dev.outrigger.backup.internal.operation.verify;
 
 import static java.util.Comparator.naturalOrder;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
@@ -12,9 +15,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -106,7 +106,7 @@ public final class VerifyAll {
      * Verifies the backups that exist at the start. Begins with the backup whose last verification is the oldest, or with the newest of its series.
      * So every backup gets its turn, even if each job is interrupted.
      *
-     * @throws dev.outrigger.backup.internal.repository.context.JobStoppedException if the job is stopped
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails. As long as it answers a listing, the other backups are verified first
      */
     public Result run() throws IOException {

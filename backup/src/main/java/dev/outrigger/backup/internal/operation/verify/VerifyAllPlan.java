@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.operation.verify;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.log.Log;
 import java.io.IOException;

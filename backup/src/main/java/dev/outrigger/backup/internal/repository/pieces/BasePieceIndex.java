@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
-import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;

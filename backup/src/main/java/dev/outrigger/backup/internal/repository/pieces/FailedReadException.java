@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.ObjectName;

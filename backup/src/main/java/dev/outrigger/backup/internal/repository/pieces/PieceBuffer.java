@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
-import dev.outrigger.backup.internal.base.disk.IoCall;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.disk.BlockOutputStream;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.CompressedOutput;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.store.ChunkPool;
 import dev.outrigger.backup.store.ChunkedBytes;
 import java.io.IOException;

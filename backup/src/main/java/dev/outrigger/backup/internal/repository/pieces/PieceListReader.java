@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.file.internal.Digests;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.concurrent.DaemonThreadPool;

@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.concurrent.Waits;
 import java.io.IOException;

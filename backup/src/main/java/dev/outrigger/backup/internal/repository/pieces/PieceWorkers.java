@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.store.ChunkPool;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.concurrent.DaemonThreadPool;

@@ -2,19 +2,19 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.archive.tar.TarSink;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.ShardPieces;
 import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.file.internal.Digests;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.ObjectStatus;
 import java.io.IOException;
 import java.util.Optional;

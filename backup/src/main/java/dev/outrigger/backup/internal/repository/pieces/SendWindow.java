@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import java.time.Duration;
 
 /**

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
-import dev.outrigger.backup.internal.repository.context.Interrupts;
-import dev.outrigger.backup.internal.repository.context.JobControl;
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

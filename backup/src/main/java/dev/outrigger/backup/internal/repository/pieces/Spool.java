@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.UnnamedTempFiles;
+import dev.outrigger.backup.internal.disk.UnnamedTempFiles;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.file.internal.FileFailures;
 import java.io.Closeable;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.store.ObjectName;

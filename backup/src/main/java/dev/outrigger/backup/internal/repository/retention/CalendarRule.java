@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.retention;
 
-import dev.outrigger.backup.internal.base.calendar.Schedule;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
 import java.time.DateTimeException;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobRestrictions;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;

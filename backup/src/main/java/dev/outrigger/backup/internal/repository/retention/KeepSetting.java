@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository.retention;
 
-import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;

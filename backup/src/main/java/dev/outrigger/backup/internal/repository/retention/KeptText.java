@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.repository.retention;
 
-import dev.outrigger.backup.internal.base.calendar.DurationText;
+import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.spi.KeptPeriods;
 import java.time.Duration;
 import java.util.ArrayList;

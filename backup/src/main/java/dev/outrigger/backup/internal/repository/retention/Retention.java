@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.TableName;

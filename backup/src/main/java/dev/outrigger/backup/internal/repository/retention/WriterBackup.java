@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership.Standing;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.Comparator;

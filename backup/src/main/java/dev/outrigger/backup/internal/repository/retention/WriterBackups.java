@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -18,8 +20,6 @@ import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;

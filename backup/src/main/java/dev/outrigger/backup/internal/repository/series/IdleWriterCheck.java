@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.series;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import java.io.IOException;
 import java.time.Duration;

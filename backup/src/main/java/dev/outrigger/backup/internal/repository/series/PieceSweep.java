@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.repository.series;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
@@ -7,8 +9,6 @@ import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.repository.series;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -14,7 +15,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
 import dev.outrigger.backup.internal.repository.StoredManifests;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.store.ObjectStore;

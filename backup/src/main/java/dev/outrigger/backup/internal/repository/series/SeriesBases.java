@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository.series;
 
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;

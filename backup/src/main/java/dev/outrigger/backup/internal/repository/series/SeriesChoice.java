@@ -1,6 +1,8 @@
 package dev.outrigger.backup.internal.repository.series;
 
-import dev.outrigger.backup.internal.base.disk.IoAction;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.disk.IoAction;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
@@ -16,8 +18,6 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ParallelStep;
 import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.Expiry;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;

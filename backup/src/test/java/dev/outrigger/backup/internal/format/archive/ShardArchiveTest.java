@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.archive.tar.EntryName;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;

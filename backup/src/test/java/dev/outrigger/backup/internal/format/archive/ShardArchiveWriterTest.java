@@ -6,8 +6,8 @@ import static dev.outrigger.backup.internal.format.archive.TestArchive.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.ByteArrayInputStream;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.format.archive;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;

@@ -6,7 +6,7 @@ import static dev.outrigger.backup.internal.format.manifest.SampleDocuments.USER
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestKey;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;

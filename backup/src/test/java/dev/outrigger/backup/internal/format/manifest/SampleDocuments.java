@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.RuleName;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.task.Task;

@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.Repositories;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.ManualTicker;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.operation.create.LockWriteSchedule.Progress;
 import dev.outrigger.backup.internal.operation.create.TinyTables.Host;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
-import dev.outrigger.backup.internal.base.encryption.Identities;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.encryption.Identities;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.internal.base.disk.FileIdentity;
-import dev.outrigger.backup.internal.base.disk.IdleFileCheck;
-import dev.outrigger.backup.internal.base.disk.ImmutableFile;
+import dev.outrigger.backup.internal.disk.FileIdentity;
+import dev.outrigger.backup.internal.disk.IdleFileCheck;
+import dev.outrigger.backup.internal.disk.ImmutableFile;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;

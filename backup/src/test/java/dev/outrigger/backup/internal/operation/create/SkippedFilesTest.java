@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.operation.create.ImmutableTables.File;
-import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;

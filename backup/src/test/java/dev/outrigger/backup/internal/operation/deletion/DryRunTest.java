@@ -3,9 +3,9 @@ package dev.outrigger.backup.internal.operation.deletion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import java.io.IOException;

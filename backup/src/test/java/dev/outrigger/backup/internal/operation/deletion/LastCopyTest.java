@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
@@ -15,7 +16,6 @@ import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.store.MemoryStore;

@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;

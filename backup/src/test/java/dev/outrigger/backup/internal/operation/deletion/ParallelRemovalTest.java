@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.operation.deletion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.RequestRounds;

@@ -3,9 +3,9 @@ package dev.outrigger.backup.internal.operation.replacement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership.Standing;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.operation.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.BackupId;

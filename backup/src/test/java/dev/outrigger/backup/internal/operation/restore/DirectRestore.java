@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.operation.restore;
 
 import dev.outrigger.backup.MemoryPlanStore;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;

@@ -5,16 +5,16 @@ import static dev.outrigger.backup.internal.operation.restore.RestoreFixture.RES
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.ManualTicker;
-import dev.outrigger.backup.internal.base.disk.IoAction;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.IoAction;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
-import dev.outrigger.backup.internal.repository.context.RestorePriority;
-import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;

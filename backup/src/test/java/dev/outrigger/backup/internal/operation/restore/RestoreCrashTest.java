@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.RecordingControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException.Reason;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;

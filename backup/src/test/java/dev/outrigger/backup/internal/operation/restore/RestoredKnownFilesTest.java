@@ -6,11 +6,11 @@ import static dev.outrigger.backup.internal.operation.restore.RestoreFixture.OTH
 import static dev.outrigger.backup.internal.operation.restore.RestoreFixture.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
-import dev.outrigger.backup.internal.repository.knownfiles.KnownFiles;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;

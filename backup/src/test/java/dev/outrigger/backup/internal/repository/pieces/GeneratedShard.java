@@ -1,17 +1,17 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
-import dev.outrigger.backup.internal.repository.context.BackupContext;
-import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.ObjectName;

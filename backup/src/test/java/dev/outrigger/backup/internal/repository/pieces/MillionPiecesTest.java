@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChunkedBytes;
 import dev.outrigger.backup.store.FileLocation;

@@ -3,13 +3,13 @@ package dev.outrigger.backup.internal.repository.pieces;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
 import dev.outrigger.backup.internal.format.archive.FileSkipping;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;

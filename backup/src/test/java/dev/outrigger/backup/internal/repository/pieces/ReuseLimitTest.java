@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.repository.pieces;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.internal.repository.context.BasePieceMemoryLimit;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
 import dev.outrigger.backup.store.MemoryStore;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;

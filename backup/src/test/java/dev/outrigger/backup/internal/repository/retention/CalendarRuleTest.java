@@ -6,7 +6,7 @@ import static dev.outrigger.backup.internal.repository.retention.DatedBackups.ke
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.base.calendar.Schedule;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,8 @@
 package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -10,7 +11,6 @@ import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;

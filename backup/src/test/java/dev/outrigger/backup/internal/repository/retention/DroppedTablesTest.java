@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.DataFileName;
@@ -14,7 +15,6 @@ import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupMarkers.Check;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.io.IOException;

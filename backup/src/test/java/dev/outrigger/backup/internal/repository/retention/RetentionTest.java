@@ -3,9 +3,9 @@ package dev.outrigger.backup.internal.repository.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.repository.context.BackupOwnership;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.BackupPolicy;

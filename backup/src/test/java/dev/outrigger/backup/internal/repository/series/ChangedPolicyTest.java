@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
-import dev.outrigger.backup.internal.base.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -25,8 +27,6 @@ import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.PieceSettings;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;

@@ -55,10 +55,11 @@ class ArchitectureTest {
         MODEL("ops.internal.."),
         ROUTES("ops.*.."),
         SERVER("netty.."),
-        BACKUP_BASE("backup.internal.base.."),
+        BACKUP_DISK("backup.internal.disk.."),
         BACKUP_HOST("backup.internal.host..", "backup.[location|peer|spi|store].."),
         BACKUP_FORMAT("backup.internal.format.."),
-        BACKUP_REPOSITORY("backup.internal.repository..", "backup.directory.."),
+        BACKUP_CONTEXT("backup.internal.context..", "backup.directory.."),
+        BACKUP_REPOSITORY("backup.internal.repository.."),
         BACKUP_OPERATION("backup.internal.operation.."),
         BACKUP_JOB("backup.internal.job.."),
         BACKUP_NODE("backup.internal.node..", "backup"),
@@ -90,11 +91,12 @@ class ArchitectureTest {
             return switch (this) {
                 case FOUNDATION -> Set.of();
                 case MODEL -> Set.of(FOUNDATION);
-                case ROUTES, BACKUP_BASE -> MODEL.andBelow();
+                case ROUTES, BACKUP_DISK -> MODEL.andBelow();
                 case SERVER -> ROUTES.andBelow();
-                case BACKUP_HOST -> BACKUP_BASE.andBelow();
+                case BACKUP_HOST -> BACKUP_DISK.andBelow();
                 case BACKUP_FORMAT -> BACKUP_HOST.andBelow();
-                case BACKUP_REPOSITORY -> BACKUP_FORMAT.andBelow();
+                case BACKUP_CONTEXT -> BACKUP_FORMAT.andBelow();
+                case BACKUP_REPOSITORY -> BACKUP_CONTEXT.andBelow();
                 case BACKUP_OPERATION -> BACKUP_REPOSITORY.andBelow();
                 case BACKUP_JOB, TOOL -> BACKUP_OPERATION.andBelow();
                 case BACKUP_NODE -> BACKUP_JOB.andBelow();
@@ -258,7 +260,7 @@ class ArchitectureTest {
         onlyIn("dev.outrigger.backup.internal.format.archive.tar", "com.github.luben..");
         onlyIn("dev.outrigger.backup.internal.format.archive.tar", "org.apache.commons..");
         onlyIn("dev.outrigger.backup.store.s3", "software.amazon..");
-        onlyIn("dev.outrigger.backup.internal.base.encryption", "com.exceptionfactory..");
+        onlyIn("dev.outrigger.backup.internal.format.encryption", "com.exceptionfactory..");
     }
 
     /** Any call of a logger can block. The methods of LogThread are called with the current thread as their object. */

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.archive.tar;
 
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import dev.outrigger.backup.internal.base.disk.IoCall;
+import dev.outrigger.backup.internal.disk.IoCall;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.IOException;
 
 /** The compressed data of a tar, from one file or from pieces. Not thread-safe. */

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.archive.tar;
 
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
-import dev.outrigger.backup.internal.base.encryption.Recipients;
+import dev.outrigger.backup.internal.format.encryption.Recipients;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

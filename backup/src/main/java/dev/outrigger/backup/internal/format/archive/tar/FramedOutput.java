@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
-import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
+import dev.outrigger.backup.internal.disk.BlockOutputStream;
 import java.io.IOException;
 
 /**

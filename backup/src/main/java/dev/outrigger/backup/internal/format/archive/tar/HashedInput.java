@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
-import dev.outrigger.backup.internal.base.disk.BlockInputStream;
-import dev.outrigger.backup.internal.base.disk.CaughtFailures;
+import dev.outrigger.backup.internal.disk.BlockInputStream;
+import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.file.internal.Digests;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
-import dev.outrigger.backup.internal.base.disk.BlockOutputStream;
+import dev.outrigger.backup.internal.disk.BlockOutputStream;
 import dev.outrigger.file.internal.Digests;
 import java.io.IOException;
 import java.io.OutputStream;

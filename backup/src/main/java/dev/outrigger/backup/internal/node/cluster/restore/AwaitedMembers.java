@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node.cluster.restore;
 
+import dev.outrigger.backup.internal.context.ParallelCalls;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.repository.context.ParallelCalls;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.text.Excerpt;

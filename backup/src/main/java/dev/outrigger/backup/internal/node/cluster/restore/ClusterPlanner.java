@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.node.cluster.restore;
 
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException.Reason;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;

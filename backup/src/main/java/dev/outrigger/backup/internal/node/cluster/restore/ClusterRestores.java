@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.node.cluster.restore;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
@@ -8,9 +11,6 @@ import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RejectedRequestException;
-import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;

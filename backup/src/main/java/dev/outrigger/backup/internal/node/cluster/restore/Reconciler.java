@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.node.cluster.restore;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.job.TaskControl;
 import dev.outrigger.backup.internal.node.cluster.restore.RestoreWorkers.Kind;
@@ -11,9 +14,6 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Repositories;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.RestoreContext;
-import dev.outrigger.backup.internal.repository.context.Retries;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardPlacement;

@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.node.cluster.restore;
 
+import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.context.TransferSlot;
 import dev.outrigger.backup.internal.job.JobAttempt;
 import dev.outrigger.backup.internal.job.TaskControl;
-import dev.outrigger.backup.internal.repository.context.JobControl;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException;
-import dev.outrigger.backup.internal.repository.context.JobStoppedException.Reason;
-import dev.outrigger.backup.internal.repository.context.Retries;
-import dev.outrigger.backup.internal.repository.context.StoreWaitTracker;
-import dev.outrigger.backup.internal.repository.context.TransferSlot;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.log.Log;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.node.cluster.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.node.cluster.restore.RestoreWorkers.Kind;
-import dev.outrigger.backup.internal.repository.context.JobControl;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;

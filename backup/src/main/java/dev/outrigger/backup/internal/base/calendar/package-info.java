@@ -1,5 +1,0 @@
-/** Cron expressions and intervals. A <i>planned time</i> is a time that a schedule names, before a random delay is added. */
-@NullMarked
-package dev.outrigger.backup.internal.base.calendar;
-
-import org.jspecify.annotations.NullMarked;

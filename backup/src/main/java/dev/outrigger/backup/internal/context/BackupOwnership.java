@@ -1,0 +1,37 @@
+package dev.outrigger.backup.internal.context;
+
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Tells which backups of a node's writer belong to the node's present data. Safe for use by many threads, and never asks a store. */
+@FunctionalInterface
+public interface BackupOwnership {
+
+    /** For the backups of another writer, of whose data nothing is known. */
+    BackupOwnership OF_ALL = (stamp, time, besideForeign) -> Standing.OWN;
+
+    /** What a retention rule may do with a backup. */
+    enum Standing {
+        /** The present data has made or adopted it. It counts, and it expires. */
+        OWN,
+        /** It was adopted when the notice was dismissed. It expires, but displaces no own backup, since a copy of the node may have made it. */
+        DISMISSED,
+        /** It is from before the replacement notice that shows now. It stays, since another node may rely on it too. */
+        FROZEN,
+        /** The present data has neither made nor adopted it. It does not count, and it stays. */
+        FOREIGN
+    }
+
+    /**
+     * Returns the standing of a backup of the node's writer.
+     *
+     * @param time when the backup was requested
+     * @param besideForeign whether the caller has found a foreign backup, of which the notice may not know yet
+     */
+    Standing of(Optional<LineageStamp> stamp, Instant time, boolean besideForeign);
+
+    default boolean isForeign(Optional<LineageStamp> stamp, Instant time) {
+        return of(stamp, time, false) == Standing.FOREIGN;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.outrigger.backup.internal.context.knownfiles;
+
+import dev.outrigger.backup.internal.disk.FileIdentity;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One version of a file's content. Piece lists refer to this object, and changed content gets a new object. So the lines of a list are never paired
+ * with the checksum of other content. Guarded by its {@link KnownLocation}.
+ */
+final class KnownFile {
+
+    final long bytes;
+    final long endsHash;
+
+    /** The CRC32C of the content. */
+    final int checksum;
+
+    /** The hash of the file's first path in the last backup. A file has several paths if the shard has hard links to it. */
+    int pathHash;
+
+    /** The {@linkplain BackupCounter number} of the shard's backup that has read the file last. */
+    int readIn;
+
+    /** Whether the {@link RereadRotation} has chosen the file. */
+    boolean isDue;
+
+    /** Whether it must be read before it is skipped again, whichever backup is the base. */
+    boolean isInDoubt;
+
+    /** The last backup that has read or skipped this content. It may have failed. */
+    BackupId storedIn;
+
+    /** The last backup with this content that was found as a base, and so was committed. */
+    @Nullable
+    BackupId committedIn;
+
+    KnownFile(FileIdentity identity, int checksum, BackupId storedIn) {
+        this.bytes = identity.bytes();
+        this.endsHash = identity.endsHash();
+        this.checksum = checksum;
+        this.storedIn = storedIn;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.outrigger.backup.internal.context.knownfiles;
+
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The known files of one node, for as long as its process runs. Safe for use by many threads. */
+public final class KnownFiles {
+
+    /** Enough for the backups that run at the same time. */
+    private static final int MAX_EVENTS = 64;
+
+    private final Map<Place, KnownLocation> locations = new ConcurrentHashMap<>();
+
+    /** The events that {@link #isFirst} has seen, oldest first. Guarded by itself. */
+    private final Set<Event> events = new LinkedHashSet<>();
+
+    /** The known tables that the host did not have when the last backup began. Guarded by this. */
+    private Set<TableName> missing = Set.of();
+
+    private record Place(Location location, WriterName writer) {}
+
+    private record Event(Location location, BackupId backup, String what) {}
+
+    /** Returns what is known at a location, which is nothing at first. Only for incremental backups: others can have any location. */
+    public KnownLocation at(Location location, WriterName writer) {
+        return locations.computeIfAbsent(new Place(location, writer), any -> new KnownLocation());
+    }
+
+    /** Returns what is known at a location, if this process has written an incremental backup there. */
+    public Optional<KnownLocation> find(Location location, WriterName writer) {
+        return Optional.ofNullable(locations.get(new Place(location, writer)));
+    }
+
+    /** Returns the tables of which something is known, at any location. */
+    public Set<TableName> tables() {
+        Set<TableName> tables = new HashSet<>();
+        locations.values().forEach(location -> tables.addAll(location.tables()));
+        return tables;
+    }
+
+    /** Forgets the files of a table at all locations. Differences that were found stay until they are recorded. */
+    public void forget(TableName table) {
+        locations.values().forEach(location -> location.forget(table));
+    }
+
+    /**
+     * Forgets the tables that the host lacks at the beginning of two backups in a row. The first may still have a snapshot of such a table,
+     * whose files must be compared.
+     */
+    public synchronized void forgetIfMissingAgain(Set<TableName> missingNow) {
+        missingNow.stream().filter(missing::contains).forEach(this::forget);
+        missing = Set.copyOf(missingNow);
+    }
+
+    /**
+     * Makes the next backup at each other location read all files of a table in which a file has changed. Those locations have no change record, and
+     * would go on storing the old content.
+     */
+    public void doubtElsewhere(KnownLocation found, TableName table) {
+        locations.values().stream().filter(location -> !location.equals(found)).forEach(other -> other.doubt(table));
+    }
+
+    /** Returns the number of known files. One that is known at two locations counts twice. */
+    public long size() {
+        return locations.values().stream().mapToLong(KnownLocation::size).sum();
+    }
+
+    /** Tells whether something happens for the first time in a backup, whose tables and shards are written apart from each other. */
+    public boolean isFirst(Location location, BackupId backup, String what) {
+        synchronized (events) {
+            boolean isFirst = events.add(new Event(location, backup, what));
+            if (events.size() > MAX_EVENTS) {
+                events.remove(events.iterator().next());
+            }
+            return isFirst;
+        }
+    }
+}
