@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
-import dev.outrigger.backup.internal.node.KeysCheck;
+import dev.outrigger.backup.internal.node.PrivateKeysCheck;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -39,8 +39,8 @@ record BackupKeys(
     }
 
     /** Returns the health check of the keys; empty if the node neither encrypts nor decrypts. */
-    Optional<KeysCheck> healthCheck() {
-        return needJagged() ? Optional.of(new KeysCheck(parsedRecipients, privateKeys)) : Optional.empty();
+    Optional<PrivateKeysCheck> healthCheck() {
+        return needJagged() ? Optional.of(new PrivateKeysCheck(parsedRecipients, privateKeys)) : Optional.empty();
     }
 
     ManifestSigner signer() {

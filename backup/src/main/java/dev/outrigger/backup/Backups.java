@@ -1,17 +1,17 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.CleanupTask;
-import dev.outrigger.backup.internal.job.DataOriginFinder;
 import dev.outrigger.backup.internal.job.DroppedTableService;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.RestoreWarningStatus;
+import dev.outrigger.backup.internal.job.RestoredBackupFinder;
 import dev.outrigger.backup.internal.job.StoredBackupService;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.WaitingBackupSnapshots;
@@ -23,14 +23,14 @@ import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
 import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
-import dev.outrigger.backup.internal.node.BackupWriteHistory;
 import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStateStores;
-import dev.outrigger.backup.internal.node.KeysCheck;
 import dev.outrigger.backup.internal.node.LocationCheck;
+import dev.outrigger.backup.internal.node.PrivateKeysCheck;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
+import dev.outrigger.backup.internal.node.WrittenLocations;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.CatalogRoutes;
@@ -39,7 +39,7 @@ import dev.outrigger.backup.internal.node.http.DroppedTableRoutes;
 import dev.outrigger.backup.internal.node.http.JobResponse;
 import dev.outrigger.backup.internal.node.http.JobRoutes;
 import dev.outrigger.backup.internal.node.http.ReplacementRoutes;
-import dev.outrigger.backup.internal.node.http.RequestListener;
+import dev.outrigger.backup.internal.node.http.RequestOutcomeListener;
 import dev.outrigger.backup.internal.node.http.RestoreRoutes;
 import dev.outrigger.backup.internal.node.upkeep.UpkeepCheck;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
@@ -118,7 +118,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final ObjectStoreFactory stores;
     private final JobStateStores jobStores;
     private final StateDirectoryCheck stateCheck;
-    private final Optional<KeysCheck> keysCheck;
+    private final Optional<PrivateKeysCheck> keysCheck;
     private final UnusedSettings unusedSettings;
     private final SidecarStartWait sidecarWait;
     private final LocationCheck locationCheck;
@@ -214,7 +214,7 @@ public final class Backups implements Extension, AutoCloseable {
                 policies.locations().isEmpty() ? settings.roots : policies.locations(),
                 settings::isOnlyRead,
                 services,
-                new BackupWriteHistory(this::jobs, topology::writesTo),
+                new WrittenLocations(this::jobs, topology::writesTo),
                 () -> !startedByHost || started);
     }
 
@@ -245,7 +245,7 @@ public final class Backups implements Extension, AutoCloseable {
     private void addTaskTypes(TaskOptions options, boolean clearAllowed) {
         TaskHandler backup = task -> new BackupTask(
                         services,
-                        new TaskControl(task, topology.backupTransfers()),
+                        new TaskJobControl(task, topology.backupTransfers()),
                         topology.tableWriter(),
                         waitingBackups,
                         storedBackups,
@@ -271,7 +271,7 @@ public final class Backups implements Extension, AutoCloseable {
         return clearAllowed && refusal.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClearTextGuard(
-                        new DataOriginFinder(
+                        new RestoredBackupFinder(
                                 search,
                                 queue,
                                 services.toolRestores(),
@@ -296,7 +296,7 @@ public final class Backups implements Extension, AutoCloseable {
      */
     public static BackupsBuilder builder(
             String nodeId, String product, String version, BackupSource source, RestoreTarget target, Path state) {
-        return new BackupsBuilder(nodeId, new Product(product, version), source, target, state);
+        return new BackupsBuilder(nodeId, new HostProduct(product, version), source, target, state);
     }
 
     @Override
@@ -330,7 +330,8 @@ public final class Backups implements Extension, AutoCloseable {
                 .statusLine("jobs", () -> UnfinishedJobsText.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
-        keysCheck.ifPresent(check -> new LibraryRegistrar(registrar).check(KeysCheck.NAME, KeysCheck.OPTIONS, check));
+        keysCheck.ifPresent(
+                check -> new LibraryRegistrar(registrar).check(PrivateKeysCheck.NAME, PrivateKeysCheck.OPTIONS, check));
         restoreWait.ifPresent(wait -> new LibraryRegistrar(registrar).gate(wait.gate()));
         if (!startedByHost) {
             // Probes are answered before the start hooks run. A host that starts the jobs may wait for readiness first.
@@ -357,7 +358,7 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(ReplacementRoutes.of(services.replacement(), search::notice, sidecar));
         routes.addAll(RestoreRoutes.of(restores, storedBackups, jobs, sidecar));
         return DryRunGuard.protect(
-                new RequestListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed).addTo(routes));
+                new RequestOutcomeListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed).addTo(routes));
     }
 
     private void compareSettings(BackupSettings ofSidecar) {

@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.archive.tar.ZstdNativeLibrary;
 import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.node.JobStateStores;
@@ -19,7 +19,7 @@ import dev.outrigger.backup.internal.node.cluster.ClusterTopology;
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.backup.internal.node.cluster.PeerHttpClient;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
@@ -76,7 +76,7 @@ public final class BackupsBuilder {
     private static final int MAX_COMPRESSION_LEVEL = 19;
 
     final String nodeId;
-    final Product product;
+    final HostProduct product;
     final BackupSource source;
     final RestoreTarget target;
     final Path stateDirectory;
@@ -94,7 +94,7 @@ public final class BackupsBuilder {
     private Optional<PeerClient> peerClient = Optional.empty();
     private Duration pollInterval = Duration.ofMillis(500);
     TaskOptions taskOptions = TaskOptions.defaults();
-    Optional<Repositories.StoreOpener> opener = Optional.empty();
+    Optional<RepositoryFactory.StoreOpener> opener = Optional.empty();
     final KeySources keySources = new KeySources();
     BackupKeys keys = BackupKeys.NONE; // until open() has read them
     private boolean unconditionalAllowed;
@@ -112,7 +112,7 @@ public final class BackupsBuilder {
     LongSupplier nanoTime = System::nanoTime;
     Duration retryFor = OutageTracker.MAX_DURATION;
 
-    BackupsBuilder(String nodeId, Product product, BackupSource source, RestoreTarget target, Path state) {
+    BackupsBuilder(String nodeId, HostProduct product, BackupSource source, RestoreTarget target, Path state) {
         if (!NODE_ID.matcher(nodeId).matches()) {
             throw new InvalidValueException("node id: '" + nodeId + "'", "1 to 128 visible ASCII characters");
         }
@@ -629,7 +629,7 @@ public final class BackupsBuilder {
      * Replaces how stores are opened, for tests. The failure of such a store ends an attempt at once, like an outage
      * that has lasted too long, unless {@link #retryFor} is called afterwards.
      */
-    BackupsBuilder opener(Repositories.StoreOpener newOpener) {
+    BackupsBuilder opener(RepositoryFactory.StoreOpener newOpener) {
         opener = Optional.of(newOpener);
         retryFor = Duration.ZERO;
         return this;

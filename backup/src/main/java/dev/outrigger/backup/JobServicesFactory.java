@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.job.BackupRestoreOrder;
@@ -25,7 +25,7 @@ import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -66,7 +66,7 @@ final class JobServicesFactory {
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         DamageRecordMigration legacyDamage = new DamageRecordMigration(backup);
         legacyDamage.readHistory(queue);
-        Repositories repositories = new Repositories(
+        RepositoryFactory repositories = new RepositoryFactory(
                 settings.opener.orElse(stores::open),
                 settings.keys.signer(),
                 settings.keys.encryption(),
@@ -83,7 +83,7 @@ final class JobServicesFactory {
                 backup.throttle(),
                 settings.parallelShards,
                 new DamageReporter(backup, repositories, metrics),
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 backup.knownFiles());
         SharedLineage cluster = new SharedLineage(data, members, settings.placement.map(any -> jobStores.plans()));
         ReplacementService replacement =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.context.OutageTracker;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -34,7 +34,7 @@ class ClusterOtherLocationTest {
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         cluster = new TestCluster(directory, builder -> {
-            Repositories.StoreOpener usual = builder.opener.orElseThrow();
+            RepositoryFactory.StoreOpener usual = builder.opener.orElseThrow();
             return settings.apply(builder)
                     .opener(location -> location.toString().equals(TwoLocations.UP) ? other : usual.open(location))
                     .retryFor(OutageTracker.MAX_DURATION);

@@ -10,8 +10,8 @@ import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.RuleName;
@@ -58,7 +58,7 @@ public final class TestLocation {
 
     public static final String LOCATION = "s3://bucket/backups";
     public static final String NODE = "node-1";
-    public static final Product PRODUCT = new Product("kv-node", "1.2.3");
+    public static final HostProduct PRODUCT = new HostProduct("kv-node", "1.2.3");
     public static final RuleName RULE = new RuleName("default");
     public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -11,7 +11,7 @@ import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.http.internal.RouteClashes;
+import dev.outrigger.http.internal.RouteClashResolver;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.http.internal.RouteTable.RouteMatch;
 import dev.outrigger.json.JsonWriter;
@@ -96,7 +96,7 @@ final class TestSidecar implements Registrar, LibraryContext {
         all.add(Route.get("/api/v1/status")
                 .handledBy(request -> Response.json(200, JsonWriter.object(this::writeStatus))));
         all.addAll(hostRoutes);
-        table = RouteTable.of("", RouteClashes.resolve(all, hostRoutes, names));
+        table = RouteTable.of("", RouteClashResolver.resolve(all, hostRoutes, names));
         return this;
     }
 

@@ -2,7 +2,7 @@ package dev.outrigger.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ public record ShardRegion(NodeAddress address, List<Integer> shards, Map<Integer
         }
         Map<Integer, String> valid = new TreeMap<>();
         for (int shard : shards) {
-            String name = ShardNames.validOrNone(names.get(shard));
+            String name = ShardNameCheck.validOrNone(names.get(shard));
             if (!name.isEmpty()) {
                 valid.put(shard, name);
             }

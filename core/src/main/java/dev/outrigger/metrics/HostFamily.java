@@ -1,6 +1,6 @@
 package dev.outrigger.metrics;
 
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
@@ -12,12 +12,12 @@ import java.util.function.ToDoubleFunction;
  *
  * @param origin the class of the host's function that returns the values
  */
-record HostFamily(Metadata metadata, Supplier<? extends SampleCursor> cursors, Class<?> origin)
+record HostFamily(FamilyMetadata metadata, Supplier<? extends SampleCursor> cursors, Class<?> origin)
         implements MetricFamily {
 
     static HostFamily of(
             MetricType type, String name, String help, Supplier<? extends SampleCursor> cursors, Class<?> origin) {
-        return new HostFamily(Metadata.of(Metadata.baseOf(name, type), type, help, ""), cursors, origin);
+        return new HostFamily(FamilyMetadata.of(FamilyMetadata.baseOf(name, type), type, help, ""), cursors, origin);
     }
 
     /** Returns a family with a unit. */
@@ -25,10 +25,11 @@ record HostFamily(Metadata metadata, Supplier<? extends SampleCursor> cursors, C
         HostFamily host = family instanceof HostFamily own
                 ? own
                 : of(family.type(), family.name(), family.help(), family::samples, family.getClass());
-        if (!unit.isEmpty() && !Metadata.allowsUnit(host.name(), host.type(), unit)) {
+        if (!unit.isEmpty() && !FamilyMetadata.allowsUnit(host.name(), host.type(), unit)) {
             throw new IllegalArgumentException("unit: '" + unit + "' (expected: the end of '" + host.name() + "')");
         }
-        return new HostFamily(Metadata.of(host.name(), host.type(), host.help(), unit), host.cursors, host.origin);
+        return new HostFamily(
+                FamilyMetadata.of(host.name(), host.type(), host.help(), unit), host.cursors, host.origin);
     }
 
     /** Returns a family with one sample. */
@@ -54,10 +55,10 @@ record HostFamily(Metadata metadata, Supplier<? extends SampleCursor> cursors, C
     }
 
     /** Reads and checks the metadata of any family of the host. */
-    static Metadata metadataOf(MetricFamily family) {
+    static FamilyMetadata metadataOf(MetricFamily family) {
         return family instanceof HostFamily host
                 ? host.metadata
-                : Metadata.of(family.name(), family.type(), family.help(), family.unit());
+                : FamilyMetadata.of(family.name(), family.type(), family.help(), family.unit());
     }
 
     @Override

@@ -55,6 +55,6 @@ public interface MetricsSource {
         } else if (source instanceof SimpleclientSource simpleclient) {
             return simpleclient.calls;
         }
-        return source instanceof PrometheusSource prometheus ? prometheus.calls : new FamilyCalls(source);
+        return source instanceof PrometheusSource prometheus ? prometheus.calls : new HostSourceCalls(source);
     }
 }

@@ -2,7 +2,7 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.clientjava.ListingRegistry;
+import dev.outrigger.metrics.internal.clientjava.CollectorListingRegistry;
 import dev.outrigger.metrics.internal.clientjava.PrometheusFamilies;
 import dev.outrigger.metrics.internal.collect.RegistryCalls;
 import io.prometheus.metrics.config.PrometheusProperties;
@@ -51,7 +51,7 @@ public final class PrometheusSource implements MetricsSource {
      */
     @SuppressWarnings("exports")
     public static PrometheusRegistry newRegistry() {
-        return new ListingRegistry();
+        return new CollectorListingRegistry();
     }
 
     static PrometheusSource of(PrometheusRegistry registry, boolean created) {

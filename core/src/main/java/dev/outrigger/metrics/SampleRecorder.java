@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FamilyResult;
 import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.Metadata;
-import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.NameSyntax;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
@@ -31,18 +31,18 @@ final class SampleRecorder implements SampleWriter {
     /** Up to here, a double represents every integer. */
     private static final long MAX_EXACT = 1L << 52;
 
-    private final Metadata family;
+    private final FamilyMetadata family;
     private final boolean singleValues;
     private final RecordedSamples samples;
 
-    private SampleRecorder(Metadata family, int expected) {
+    private SampleRecorder(FamilyMetadata family, int expected) {
         this.family = family;
         this.singleValues = family.hasSingleValues();
         this.samples = new RecordedSamples(family.type(), expected);
     }
 
     /** Reads a cursor to its end. Returns the family, and a {@link FailedFamily} if samples are missing. */
-    static List<FamilyResult> record(Metadata family, SampleCursor cursor) {
+    static List<FamilyResult> record(FamilyMetadata family, SampleCursor cursor) {
         ItemSamples.Cursor<?> items = cursor instanceof ItemSamples.Cursor<?> each ? each : null;
         SampleRecorder recorder =
                 new SampleRecorder(family, items == null ? 1 : Math.min(items.remaining(), MAX_SAMPLES));
@@ -80,7 +80,7 @@ final class SampleRecorder implements SampleWriter {
     @Override
     public void value(Labels labels, long value) {
         if (singleValues && isLarge(value)) {
-            addTyped(family.type(), reader -> integer(reader, Metadata.suffixOf(family.type()), labels, value));
+            addTyped(family.type(), reader -> integer(reader, FamilyMetadata.suffixOf(family.type()), labels, value));
         } else {
             value(labels, (double) value);
         }
@@ -89,7 +89,7 @@ final class SampleRecorder implements SampleWriter {
     @Override
     public void state(Labels labels, String state, boolean holds) {
         addTyped(MetricType.STATE_SET, reader -> {
-            FixedLabels label = FixedLabels.ofState(family, Names.repairLabel(family.base()), labels.fixed, state);
+            FixedLabels label = FixedLabels.ofState(family, NameSyntax.repairLabel(family.base()), labels.fixed, state);
             integer(reader, SampleSuffix.NONE, labels, holds ? 1 : 0).lastLabel = label;
         });
     }
@@ -149,7 +149,7 @@ final class SampleRecorder implements SampleWriter {
     public void other(
             String name, List<String> labelNames, List<String> labelValues, double value, SampleExtras extras) {
         addLine(family.suffixOf(name), labelNames, labelValues, value, sample -> {
-            sample.otherName = Names.checkMetric(name);
+            sample.otherName = NameSyntax.checkMetric(name);
             sample.setExtras(extras);
         });
     }

@@ -81,8 +81,9 @@ public final class LibraryNames {
 
     /** Tells whether a route of the library keeps its path whatever the host has. */
     public boolean isFixed(String method, String path) {
-        return FixedNames.has(NameKind.ROUTE, route(method, path))
-                || (isAdminPath(path) && FixedNames.hasAdminRoute(route(method, path.substring(adminPrefix.length()))));
+        return ReservedLibraryNames.has(NameKind.ROUTE, route(method, path))
+                || (isAdminPath(path)
+                        && ReservedLibraryNames.hasAdminRoute(route(method, path.substring(adminPrefix.length()))));
     }
 
     /**

@@ -66,7 +66,7 @@ public final class Namespace<T> {
     }
 
     private Entry<T> entry(String name, boolean ofLibrary, T value) {
-        return new Entry<>(name, ofLibrary && !FixedNames.has(kind, name), value);
+        return new Entry<>(name, ofLibrary && !ReservedLibraryNames.has(kind, name), value);
     }
 
     private int indexOfRival(Entry<T> entry) {

@@ -13,7 +13,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.netty.internal.dispatch.AccessControl;
 import dev.outrigger.netty.internal.dispatch.AuthPolicy;
 import dev.outrigger.netty.internal.server.OneShotNettyThread;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import dev.outrigger.openapi.SecurityRequirements;
 import dev.outrigger.text.InvalidValueException;
 import java.time.InstantSource;
@@ -138,7 +138,7 @@ final class AccessConfig {
      * @throws dev.outrigger.file.UnusableFileException if a file cannot be used
      * @throws IllegalArgumentException if clients are asked for certificates that nothing uses
      */
-    Optional<TlsSource> openTls(Optional<Tls> settings, InstantSource clock) {
+    Optional<TlsHandlerFactory> openTls(Optional<Tls> settings, InstantSource clock) {
         if (settings.isPresent()
                 && settings.get().trustsClients()
                 && !settings.get().isCertificateRequired()
@@ -153,12 +153,12 @@ final class AccessConfig {
     }
 
     /** Returns the files of the authenticator and of TLS, which are read again when they change. */
-    List<WatchedResource> watchedFiles(List<TlsSource> tlsSources) {
+    List<WatchedResource> watchedFiles(List<TlsHandlerFactory> tlsSources) {
         List<WatchedResource> files = new ArrayList<>();
         if (authenticator.isPresent()) {
             files.addAll(authenticator.get().watched());
         }
-        for (TlsSource source : tlsSources) {
+        for (TlsHandlerFactory source : tlsSources) {
             files.addAll(source.watchedFiles());
         }
         return files;

@@ -3,7 +3,7 @@ package dev.outrigger.netty;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,7 +53,7 @@ final class CertificateCheck implements HealthCheck {
         Instant end = expiry.get();
         if (!now.isBefore(end)) {
             return HealthResult.unhealthy("The certificate of the sidecar expired at " + end + ".")
-                    .withAction(BuiltInReason.TLS_CERTIFICATE.action());
+                    .withAction(BuiltInProblem.TLS_CERTIFICATE.action());
         }
         return stale.getAsBoolean()
                 ? HealthResult.unhealthy(

@@ -5,7 +5,7 @@ import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.ClusterHealthCheck;
 import dev.outrigger.cluster.internal.ClusterHealthLog;
 import dev.outrigger.cluster.internal.ConnectivityChecks;
-import dev.outrigger.cluster.internal.LocalShards;
+import dev.outrigger.cluster.internal.LocalShardObserver;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.CheckOptions;
@@ -98,7 +98,7 @@ final class ClusterModule {
                         .filter(ClusterState::isOnlyMember)
                         .isPresent(),
                 config.nanoTime);
-        LocalShards localShards = LocalShards.of(monitor, config.nanoTime);
+        LocalShardObserver localShards = LocalShardObserver.of(monitor, config.nanoTime);
         // While the cluster does not answer, the route for restart safety cannot call a restart safe. So the summary
         // for other members does not either.
         SummaryRoute summary = SummaryRoute.of(

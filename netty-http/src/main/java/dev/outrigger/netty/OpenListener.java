@@ -2,13 +2,13 @@ package dev.outrigger.netty;
 
 import dev.outrigger.netty.internal.dispatch.Dispatcher;
 import dev.outrigger.netty.internal.dispatch.EndpointTable;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A listener whose certificates and keys have been read. Immutable. */
-record OpenListener(Listener listener, Optional<TlsSource> tls) {
+record OpenListener(Listener listener, Optional<TlsHandlerFactory> tls) {
 
     /**
      * Reads the files of all listeners of a sidecar. That of the main address is the first.

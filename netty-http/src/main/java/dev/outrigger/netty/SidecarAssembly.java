@@ -15,7 +15,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.http.internal.LazyHandler;
-import dev.outrigger.http.internal.RouteClashes;
+import dev.outrigger.http.internal.RouteClashResolver;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.log.LogQueue;
 import dev.outrigger.metrics.MetricFamily;
@@ -38,7 +38,7 @@ import dev.outrigger.netty.internal.server.RequestRecorder;
 import dev.outrigger.netty.internal.server.SidecarServer;
 import dev.outrigger.netty.internal.server.UnsentResponseLimit;
 import dev.outrigger.netty.internal.server.WorkerPools;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
@@ -93,7 +93,7 @@ final class SidecarAssembly {
     private final ListenerStart listenerStart;
     private final NettyScheduler scheduler;
     private final List<OpenListener> listeners;
-    private final List<TlsSource> tlsSources;
+    private final List<TlsHandlerFactory> tlsSources;
     private final List<WatchedResource> watchedFiles;
     private final WorkerPools workerPools = new WorkerPools(SidecarConfig.MAX_CONNECTIONS);
     private final ClusterModule cluster;
@@ -176,7 +176,7 @@ final class SidecarAssembly {
                     .observe(
                             this::certificateStart,
                             this::certificateExpiry,
-                            () -> tlsSources.stream().anyMatch(TlsSource::isStale),
+                            () -> tlsSources.stream().anyMatch(TlsHandlerFactory::isStale),
                             config.wallClock);
         }
         HealthRoutes health =
@@ -283,7 +283,7 @@ final class SidecarAssembly {
         for (UnaryOperator<List<Route>> editor : config.routeEditors) {
             edited = editor.apply(List.copyOf(edited));
         }
-        List<Route> resolved = new ArrayList<>(RouteClashes.resolveEdited(routes, edited, hostRoutes, names));
+        List<Route> resolved = new ArrayList<>(RouteClashResolver.resolveEdited(routes, edited, hostRoutes, names));
         // The root route must come first, because the status page uses the first path as the prefix of all paths.
         resolved.sort(Comparator.comparing(route -> !route.path().toString().equals("/")));
         return resolved;
@@ -334,7 +334,7 @@ final class SidecarAssembly {
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
         routes.add(OpenApiRoute.of(config.version, table, hostRoutes, config.access.securityRequirements()));
         routes.addAll(config.routes);
-        return RouteClashes.resolve(routes, hostRoutes, names);
+        return RouteClashResolver.resolve(routes, hostRoutes, names);
     }
 
     /** Reads the settings and the names of the host's sources now. The supplier creates the sidecar's own sources at the first scrape. */
@@ -392,7 +392,7 @@ final class SidecarAssembly {
     /** Returns when the last of all certificates becomes valid. */
     private Instant certificateStart() {
         return tlsSources.stream()
-                .map(TlsSource::certificateStart)
+                .map(TlsHandlerFactory::certificateStart)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }
@@ -400,7 +400,7 @@ final class SidecarAssembly {
     /** Returns when the first of all certificates expires. */
     private Instant certificateExpiry() {
         return tlsSources.stream()
-                .map(TlsSource::certificateExpiry)
+                .map(TlsHandlerFactory::certificateExpiry)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
     }

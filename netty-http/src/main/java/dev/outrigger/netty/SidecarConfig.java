@@ -58,7 +58,7 @@ final class SidecarConfig {
     final List<UnaryOperator<List<Route>>> routeEditors = new ArrayList<>();
     final List<MetricsSource> metrics = new ArrayList<>();
     final List<Function<? super SidecarContext, ? extends MetricsSource>> metricsFactories = new ArrayList<>();
-    final StatusLines statusLines = new StatusLines();
+    final CustomStatusLines statusLines = new CustomStatusLines();
     final List<Consumer<? super HealthVerdict>> verdictListeners = new ArrayList<>();
     final List<StartHook> startHooks = new ArrayList<>();
     final List<ShutdownHook> shutdownHooks = new ArrayList<>();

@@ -3,8 +3,8 @@ package dev.outrigger.netty;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.netty.internal.tls.TlsAlgorithms;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import dev.outrigger.netty.internal.tls.TlsIdentity;
-import dev.outrigger.netty.internal.tls.TlsSource;
 import dev.outrigger.netty.internal.tls.TlsTrust;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -188,7 +188,7 @@ public final class Tls {
      * @throws dev.outrigger.file.UnusableFileException if a file is missing, unreadable or malformed
      * @throws IllegalArgumentException if client certificates are required but no authority is trusted
      */
-    TlsSource open(InstantSource clock) {
-        return TlsSource.read(identity, trust, certificateRequired, algorithms, clock);
+    TlsHandlerFactory open(InstantSource clock) {
+        return TlsHandlerFactory.read(identity, trust, certificateRequired, algorithms, clock);
     }
 }

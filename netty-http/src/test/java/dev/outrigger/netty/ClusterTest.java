@@ -8,7 +8,7 @@ import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.cluster.Member;
 import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -120,10 +120,10 @@ final class ClusterTest {
         try (OpsSidecar sidecar = ready(builder().shards(new TwoReplicas()))) {
             HttpResponse<String> safety = SidecarClient.get(sidecar, "/cluster/restart-safety");
             assertThat(safety.statusCode()).isEqualTo(503);
-            assertThat(safety.body())
-                    .isEqualTo("""
+            assertThat(safety.body()).isEqualTo("""
                     {"safe":false,"risks":{"quorum_loss":[7],"offline":[],"below_min_in_sync":[],"single_replica":[],"members_not_ready":[]},\
-                    "recovered_percent":100.0,"problems":[{"reason":"quorum_loss","message":"%s","action":"%s"}]}""".formatted(BuiltInReason.QUORUM_LOSS.meaning(), BuiltInReason.QUORUM_LOSS.action()));
+                    "recovered_percent":100.0,"problems":[{"reason":"quorum_loss","message":"%s","action":"%s"}]}""".formatted(
+                            BuiltInProblem.QUORUM_LOSS.meaning(), BuiltInProblem.QUORUM_LOSS.action()));
             HttpResponse<String> leave = SidecarClient.send(sidecar, "POST", "/cluster/leave", "X-Request-Id", "r1");
             assertThat(leave.statusCode()).isEqualTo(409);
             assertThat(leave.body()).isEqualTo("""
@@ -388,7 +388,7 @@ final class ClusterTest {
                             + "\"unavailable\":\"\",\"names\":{\"7\":\"orders-3\"}},"
                             + "\"details\":{\"ready\":true,\"takes_traffic\":true,\"leading\":3,\"shards_allow_restart\":false,\"problems\":["
                             + "{\"reason\":\"shards\",\"message\":\"1 of 3 here degraded. Shard 7 (orders-3) is degraded.\",\"action\":\""
-                            + BuiltInReason.SHARDS_DEGRADED.action()
+                            + BuiltInProblem.SHARDS_DEGRADED.action()
                             + "\",\"link\":\"\",\"since\":\"…\",\"since_exact\":false}],\"led\":\"0-1,7\"}}"));
             HttpResponse<String> first = summary(sidecar);
             String etag = first.headers().firstValue("ETag").orElseThrow();

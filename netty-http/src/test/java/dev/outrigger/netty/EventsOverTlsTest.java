@@ -11,7 +11,7 @@ import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.RecordingEventFeed;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.netty.internal.server.TestServer;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class EventsOverTlsTest {
     void subscribe(@TempDir Path directory) throws IOException {
         Path chain = Files.writeString(directory.resolve("tls.crt"), CERTIFICATES.chain("server"));
         Path key = Files.writeString(directory.resolve("tls.key"), CERTIFICATES.key("server"));
-        TlsSource source = Tls.pem(chain, key).open(InstantSource.system());
+        TlsHandlerFactory source = Tls.pem(chain, key).open(InstantSource.system());
         server = TestServer.withTls(
                 TestServer.ALLOW_ALL, source, transport, Route.get("/events").handledBy(r -> Response.events(feed)));
         client = new RawClient(CERTIFICATES

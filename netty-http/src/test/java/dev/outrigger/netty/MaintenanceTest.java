@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;
@@ -153,8 +153,8 @@ final class MaintenanceTest {
             sendJson(sidecar, "POST", "/outrigger" + PATH, BODY, WRITER);
 
             assertThat(get(sidecar, "/ready?verbose", READER).body())
-                    .contains("gate:outrigger-maintenance failed: new disk. " + BuiltInReason.MAINTENANCE.action())
-                    .contains("gate:maintenance failed: compacting. " + BuiltInReason.GATE.action());
+                    .contains("gate:outrigger-maintenance failed: new disk. " + BuiltInProblem.MAINTENANCE.action())
+                    .contains("gate:maintenance failed: compacting. " + BuiltInProblem.GATE.action());
         }
     }
 

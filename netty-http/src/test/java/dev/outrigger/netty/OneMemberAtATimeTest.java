@@ -7,7 +7,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.ops.OptionalRoute;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -41,7 +41,7 @@ final class OneMemberAtATimeTest {
                 {"safe":false,"risks":{"quorum_loss":[],"offline":[],"below_min_in_sync":[],"single_replica":[],\
                 "members_not_ready":["n2"]},"recovered_percent":100.0,"problems":[{"reason":"members_not_ready",\
                 "message":"%s","action":"%s"}]}""".formatted(
-                        BuiltInReason.MEMBERS_NOT_READY.meaning(), BuiltInReason.MEMBERS_NOT_READY.action()));
+                        BuiltInProblem.MEMBERS_NOT_READY.meaning(), BuiltInProblem.MEMBERS_NOT_READY.action()));
         HttpResponse<String> leave = SidecarClient.send(n1, "POST", "/cluster/leave");
         assertThat(leave.statusCode()).isEqualTo(409);
         assertThat(leave.body())

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.netty.internal.tls.Pem;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class TlsFilesTest {
         return Files.writeString(directory.resolve(name), content);
     }
 
-    private static TlsSource read(Tls settings) {
+    private static TlsHandlerFactory read(Tls settings) {
         return settings.open(InstantSource.system());
     }
 

@@ -22,7 +22,7 @@ import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.RecordingBodyStream;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.netty.internal.server.TestServer;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,11 +95,11 @@ final class TlsTest {
         return Tls.pem(chain, key).trustClients(authorities);
     }
 
-    private static TlsSource source(Tls settings) {
+    private static TlsHandlerFactory source(Tls settings) {
         return settings.open(InstantSource.system());
     }
 
-    private TestServer server(TlsSource source, EventLoopTransport transport) {
+    private TestServer server(TlsHandlerFactory source, EventLoopTransport transport) {
         return TestServer.withTls(
                 new AccessControl(AddressFilter.NONE, Optional.of(AUTH), Set.of(), "test"),
                 source,
@@ -367,7 +367,7 @@ final class TlsTest {
 
     @Test
     void aNewCertificateIsForNewConnections() throws IOException {
-        TlsSource source = source(Tls.pem(chain, key));
+        TlsHandlerFactory source = source(Tls.pem(chain, key));
         try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithoutCertificate())) {
             assertThat(open.send("GET /ping" + NEXT).readUntil("pong")).isNotEmpty();
@@ -381,7 +381,7 @@ final class TlsTest {
 
     @Test
     void aCertificateWithoutItsKeyChangesNothing() throws IOException {
-        TlsSource source = source(Tls.pem(chain, key));
+        TlsHandlerFactory source = source(Tls.pem(chain, key));
         WatchedResource watched = source.watchedFiles().get(0);
         try (TestServer server = server(source, EventLoopTransport.best())) {
             Files.writeString(chain, CERTIFICATES.chain("renewed"));
@@ -399,7 +399,7 @@ final class TlsTest {
 
     @Test
     void aConnectionDoesNotOutliveTheTrustInIt() throws IOException {
-        TlsSource source = source(withClients());
+        TlsHandlerFactory source = source(withClients());
         try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("reader"))) {
             assertThat(open.send("GET /who" + NEXT).readUntil("reader")).startsWith("HTTP/1.1 200 ");
@@ -413,7 +413,7 @@ final class TlsTest {
 
     @Test
     void aConnectionEndsWhenItsRequiredCertificateIsNotTrustedAnyMore() throws IOException {
-        TlsSource source = source(withClients().requireClientCertificate());
+        TlsHandlerFactory source = source(withClients().requireClientCertificate());
         try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("writer"))) {
             assertThat(open.send("POST /write" + NEXT).readUntil("written")).startsWith("HTTP/1.1 200 ");
@@ -426,7 +426,7 @@ final class TlsTest {
     @Test
     void aConnectionEndsWhenItsRequiredCertificateExpires() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
-        TlsSource source = withClients().requireClientCertificate().open(now::get);
+        TlsHandlerFactory source = withClients().requireClientCertificate().open(now::get);
         try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("reader"))) {
             assertThat(open.send("GET /ping" + NEXT).readUntil("pong")).startsWith("HTTP/1.1 200 ");

@@ -26,7 +26,7 @@ final class CheckpointSnapshotBuilder {
     private final DirectoryTablesBuilder settings;
     private final LiveTable table;
     private final CheckpointDirectory directory;
-    private final LiveTableScan live;
+    private final LiveTableFiles live;
     private final CheckpointLinks links;
     private final List<String> warnings = new ArrayList<>();
     private final List<HardLinkFinder.Candidate> linkedFiles = new ArrayList<>();
@@ -36,7 +36,7 @@ final class CheckpointSnapshotBuilder {
             DirectoryTablesBuilder settings,
             LiveTable table,
             CheckpointDirectory directory,
-            LiveTableScan live,
+            LiveTableFiles live,
             FileCopier copier,
             ChangedLinkedFiles stale) {
         this.settings = settings;

@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.host.CompositeTableLayout;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
-import dev.outrigger.backup.internal.host.StagedTableFinisher;
+import dev.outrigger.backup.internal.host.StagedTableAttributes;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.spi.BackupSource;
@@ -89,8 +89,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     private final DataDirectory data;
     private final Map<TableName, LiveTable> liveTables = new ConcurrentHashMap<>();
     private final LockSafeFileCloser guard;
-    private final RestoreCloser closer;
-    private final Checkpoints checkpoints;
+    private final TableCloser closer;
+    private final CheckpointSnapshots checkpoints;
     private final StagingDirectory staging;
     private final Path temporary;
 
@@ -108,8 +108,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         this.settings = settings;
         this.data = data;
         this.guard = LockSafeFileCloser.of(settings.process, data.realOwn);
-        this.closer = new RestoreCloser(settings, data);
-        this.checkpoints = new Checkpoints(settings, this::isRejected);
+        this.closer = new TableCloser(settings, data);
+        this.checkpoints = new CheckpointSnapshots(settings, this::isRejected);
         this.staging = data.staging;
         this.temporary = data.own.resolve("temporary");
     }
@@ -401,7 +401,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             // This visits every file, so do it before taking the host's lock. The staged directory is missing if an
             // earlier call has moved it into place.
             if (Files.isDirectory(staged.shards().get(0).directory())) {
-                StagedTableFinisher.complete(staged, data.directory(table));
+                StagedTableAttributes.complete(staged, data.directory(table));
             }
             putInPlace(staged);
         } catch (Exception e) {
@@ -566,7 +566,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public Optional<Map<Integer, String>> rehearse(StagedTable staged) throws Exception {
-        StagedTableFinisher.complete(staged, data.directory(staged.table()));
+        StagedTableAttributes.complete(staged, data.directory(staged.table()));
         return settings.fingerprintOf(staged.shards().get(0).directory()).map(found -> Map.of(0, found));
     }
 

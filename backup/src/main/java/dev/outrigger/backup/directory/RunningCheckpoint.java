@@ -2,7 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.context.CurrentJob;
+import dev.outrigger.backup.internal.context.CurrentJobStopSignal;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.disk.CaughtFailures;
 import dev.outrigger.backup.internal.host.TableException;
@@ -72,7 +72,7 @@ final class RunningCheckpoint {
     /** Called once, by the thread of the backup. */
     DirectorySnapshot take() throws Exception {
         ChangedLinkedFiles stale = table.staleFiles.take();
-        LiveTableScan live = new LiveTableScan(table.directory, settings);
+        LiveTableFiles live = new LiveTableFiles(table.directory, settings);
         live.read();
         FileCopier copier = new FileCopier(settings.volume.apply(temporary));
         space.begin(copier, live.bytes());
@@ -150,7 +150,7 @@ final class RunningCheckpoint {
         };
     }
 
-    private DirectorySnapshot write(CheckpointDirectory directory, LiveTableScan live, CheckpointSnapshotBuilder files)
+    private DirectorySnapshot write(CheckpointDirectory directory, LiveTableFiles live, CheckpointSnapshotBuilder files)
             throws IOException {
         try {
             callHost("checkpoint action", () -> {
@@ -196,7 +196,7 @@ final class RunningCheckpoint {
         long largest = 0;
         Step seen = Step.ACTION;
         for (worker.join(pollMillis); worker.isAlive(); worker.join(pollMillis)) {
-            CurrentJob.throwIfStopped();
+            CurrentJobStopSignal.throwIfStopped();
             if (isStopped) {
                 throw new TableException(
                         "The application has closed its DirectoryTables during the checkpoint, as it does when it"

@@ -2,7 +2,7 @@ package dev.outrigger.backup.spi;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.shard.internal.ShardNameCheck;
 import dev.outrigger.text.Bounds;
 import java.util.Optional;
 
@@ -32,8 +32,8 @@ public record ShardDescription(
 
     /** @throws IllegalArgumentException if a number is out of range */
     public ShardDescription {
-        name = name.filter(ShardNames::isValid);
-        fingerprint = fingerprint.filter(ShardNames::isValid);
+        name = name.filter(ShardNameCheck::isValid);
+        fingerprint = fingerprint.filter(ShardNameCheck::isValid);
         requireNonNull(range, "range");
         Bounds.requireAtLeast(0, "id", id);
         if (appliedIndex < UNKNOWN || term < UNKNOWN) {

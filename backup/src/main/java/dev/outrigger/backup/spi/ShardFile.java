@@ -79,7 +79,7 @@ public record ShardFile(String path, long bytes, Opener opener) {
      */
     public static ShardFile immutable(String path, Path file) throws IOException {
         long bytes = Files.size(file);
-        return new ShardFile(path, bytes, new ImmutableOpener(file, bytes));
+        return new ShardFile(path, bytes, new ImmutableFileOpener(file, bytes));
     }
 
     /** Opens a file. */

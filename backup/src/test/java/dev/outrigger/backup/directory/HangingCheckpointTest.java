@@ -351,7 +351,7 @@ class HangingCheckpointTest {
     private static boolean isWaitingIn(String method) {
         return Thread.getAllStackTraces().values().stream()
                 .flatMap(Stream::of)
-                .anyMatch(frame -> frame.getClassName().equals(Checkpoints.class.getName())
+                .anyMatch(frame -> frame.getClassName().equals(CheckpointSnapshots.class.getName())
                         && frame.getMethodName().equals(method));
     }
 }

@@ -4,7 +4,7 @@ import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
@@ -69,7 +69,7 @@ final class CompleteRestore {
                 (location, id, file, reason) -> {
                     throw new Violation("a restore finds a damaged file", file + ": " + reason);
                 },
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 new KnownFiles());
         RestoreRequest request = new RestoreRequest(
                 backup.id(), Location.parse(backup.location()), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());

@@ -6,7 +6,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
@@ -94,7 +94,7 @@ final class OverwriteJob extends SimulatedJob {
                 1,
                 (location, damaged, file, damage) ->
                         simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 new KnownFiles());
     }
 

@@ -67,7 +67,7 @@ class RestoreJob extends SimulatedJob {
         try {
             markers.remove(marker.name());
         } catch (IOException e) {
-            // The job has ended all the same, as in RestoreSourceProtection: a cleanup removes the marker.
+            // The job has ended all the same, as in SourceBackupProtection: a cleanup removes the marker.
         }
     }
 

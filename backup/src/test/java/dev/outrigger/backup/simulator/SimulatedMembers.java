@@ -3,9 +3,9 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
+import dev.outrigger.backup.internal.node.cluster.AlreadyWrittenShards;
 import dev.outrigger.backup.internal.node.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.node.cluster.MemberClient;
-import dev.outrigger.backup.internal.node.cluster.ReusableShards;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
@@ -117,7 +117,7 @@ final class SimulatedMembers implements MemberClient {
                             request,
                             boot.retrying(repository, JobControl.NONE),
                             JobControl.NONE,
-                            ReusableShards.of(written),
+                            AlreadyWrittenShards.of(written),
                             node.lastLock);
                     try {
                         requests.get(request.id()).result = Optional.of(backup.run(SnapshotSpaceLimit.unlimited()));

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.node.cluster.LastReadLock;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
 /** A node: its clock, and what it knows of its jobs. */
 final class SimulatedNode {
 
-    private static final Product PRODUCT = new Product("kv-node", "1.0");
+    private static final HostProduct PRODUCT = new HostProduct("kv-node", "1.0");
 
     final String id;
     final SimulatedWriter writer;

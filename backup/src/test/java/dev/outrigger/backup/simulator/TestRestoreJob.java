@@ -6,7 +6,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -78,7 +78,7 @@ final class TestRestoreJob extends RestoreJob {
                 1,
                 (location, damaged, file, damage) ->
                         simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 new KnownFiles());
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {

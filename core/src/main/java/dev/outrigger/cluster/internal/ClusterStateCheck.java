@@ -11,7 +11,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -88,8 +88,8 @@ public final class ClusterStateCheck implements HealthCheck {
     private static HealthResult notUp(MemberStatus status) {
         // Neither waiting nor a restart helps a node that is cut off.
         String action = status == MemberStatus.UNREACHABLE
-                ? "Start any members that are down. " + BuiltInReason.UNREACHABLE.action()
-                : BuiltInReason.CLUSTER_UP.action();
+                ? "Start any members that are down. " + BuiltInProblem.UNREACHABLE.action()
+                : BuiltInProblem.CLUSTER_UP.action();
         return HealthResult.unhealthy("The cluster reports this member as " + status.label() + ".")
                 .withAction(action);
     }

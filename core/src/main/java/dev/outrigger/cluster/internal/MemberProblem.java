@@ -1,6 +1,6 @@
 package dev.outrigger.cluster.internal;
 
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.DetailSanitizer;
 import dev.outrigger.health.internal.HealthReport;
@@ -52,7 +52,7 @@ public record MemberProblem(String reason, String message, String action, String
      */
     public record Since(Instant time, boolean exact) {}
 
-    public boolean is(BuiltInReason builtIn) {
+    public boolean is(BuiltInProblem builtIn) {
         return reason.equals(builtIn.label());
     }
 
@@ -74,7 +74,7 @@ public record MemberProblem(String reason, String message, String action, String
     }
 
     /** Returns a problem with a built-in reason and its standard action. */
-    public static MemberProblem of(BuiltInReason reason, String message) {
+    public static MemberProblem of(BuiltInProblem reason, String message) {
         return new MemberProblem(reason.label(), message, reason.action(), "");
     }
 
@@ -106,7 +106,7 @@ public record MemberProblem(String reason, String message, String action, String
             }
         }
         if (report.shards().degrades() || report.shards().fault().isPresent()) {
-            reasons.add(BuiltInReason.SHARDS.label());
+            reasons.add(BuiltInProblem.SHARDS.label());
         }
         return reasons;
     }

@@ -3,7 +3,7 @@ package dev.outrigger.cluster.internal;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -75,7 +75,7 @@ public record ShardSummary(
     private static SortedMap<Integer, String> readNames(JsonObject json) {
         SortedMap<Integer, String> names = new TreeMap<>();
         json.names().stream().limit(2 * SHOWN).forEach(id -> {
-            String name = ShardNames.validOrNone(json.string(id));
+            String name = ShardNameCheck.validOrNone(json.string(id));
             if (!name.isEmpty()) {
                 names.put(Integer.valueOf(id), name);
             }

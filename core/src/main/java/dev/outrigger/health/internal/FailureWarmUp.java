@@ -62,7 +62,7 @@ public final class FailureWarmUp {
         for (Transition change : new TransitionHistory().recordChanges(healthy, failed)) {
             TransitionLog.message(NAME, change, failed);
         }
-        new LoggedCauses().takeDue(failed);
+        new CauseChangeDetector().takeDue(failed);
         return failed;
     }
 

@@ -67,7 +67,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final List<ScheduledCheck> allChecks = new ArrayList<>();
 
     /** Guarded by the lock. */
-    private final List<CheckRound> rounds = new ArrayList<>();
+    private final List<OnDemandCheckRound> rounds = new ArrayList<>();
 
     /** Written under the lock, after {@link #startedAt}. */
     private volatile boolean startCalled;
@@ -206,14 +206,14 @@ public final class HealthMonitor implements AutoCloseable {
      *
      * @throws IllegalStateException if the caller is a check or the shard provider
      */
-    public CheckRound beginRound() {
+    public OnDemandCheckRound beginRound() {
         Thread caller = Thread.currentThread();
         synchronized (lock) {
             if (withShardPoller(allChecks).stream().anyMatch(schedule -> schedule.runsOn(caller))) {
                 throw new IllegalStateException(
                         "A check or shard provider cannot wait for the checks, because it would wait for itself. Call this method from another thread.");
             }
-            CheckRound round = new CheckRound(withShardPoller(checks), clock.activeNanos());
+            OnDemandCheckRound round = new OnDemandCheckRound(withShardPoller(checks), clock.activeNanos());
             rounds.add(round);
             thread.wake();
             return round;
@@ -330,7 +330,7 @@ public final class HealthMonitor implements AutoCloseable {
             if (advance(now) || isReportOutdated()) {
                 publish(report.heartbeat() + 1);
                 if (!rounds.isEmpty() && !unpublished) {
-                    rounds.removeIf(CheckRound::endIfComplete);
+                    rounds.removeIf(OnDemandCheckRound::endIfComplete);
                 }
             }
             heartbeatAt = wokenAt;

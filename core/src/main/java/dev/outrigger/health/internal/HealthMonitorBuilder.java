@@ -54,7 +54,7 @@ public final class HealthMonitorBuilder {
     private record AddedCheck(CheckOptions options, HealthCheck check) {}
 
     /**
-     * Adds a check of the host, or a {@link LibraryCheck}.
+     * Adds a check of the host, or a {@link LibraryNamedCheck}.
      *
      * @param name unique among the checks; 1 to 63 letters, digits or {@code . _ -}, of which the first is a letter or
      *     a digit
@@ -64,13 +64,13 @@ public final class HealthMonitorBuilder {
         String validName = Preconditions.requireName(name);
         requireNonNull(options, "options");
         requireNonNull(check, "check");
-        checks.add(validName, check instanceof LibraryCheck, new AddedCheck(options, check));
+        checks.add(validName, check instanceof LibraryNamedCheck, new AddedCheck(options, check));
         return this;
     }
 
     /** Adds a check whose name the library has chosen. It is renamed if the host has a check with that name. */
     public HealthMonitorBuilder libraryCheck(String name, CheckOptions options, HealthCheck check) {
-        return check(name, options, new LibraryCheck(check));
+        return check(name, options, new LibraryNamedCheck(check));
     }
 
     /** Tells whether the library has added a check of its own under this name. */

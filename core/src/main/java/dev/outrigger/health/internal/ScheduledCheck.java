@@ -86,7 +86,7 @@ final class ScheduledCheck implements CallSchedule {
 
     /** Lets pauses excuse the failures of this check, if it is a liveness check of the host. */
     void watch(JobPauses pauses, Duration limit) {
-        if (options.kind() == CheckKind.LIVENESS && !(check instanceof LibraryCheck)) {
+        if (options.kind() == CheckKind.LIVENESS && !(check instanceof LibraryNamedCheck)) {
             grace = new LivenessGrace(pauses, limit.toNanos(), options);
         }
     }
@@ -139,7 +139,7 @@ final class ScheduledCheck implements CallSchedule {
 
     /** Passes a listener to the check, if that reports its changes. */
     void onChange(Runnable listener) {
-        if (check instanceof LibraryCheck library && library.delegate() instanceof SelfTriggeringCheck watched) {
+        if (check instanceof LibraryNamedCheck library && library.delegate() instanceof SelfTriggeringCheck watched) {
             watched.watch(listener);
         }
     }

@@ -6,7 +6,7 @@ import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
-import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +87,7 @@ final class ShardCounter implements ShardVisitor {
         }
         for (IsolatedObserver observer : observers) {
             observer.shard(
-                    id, name == null ? ShardNames.NONE : name, status, leadership, term, commitIndex, lastApplied);
+                    id, name == null ? ShardNameCheck.NONE : name, status, leadership, term, commitIndex, lastApplied);
         }
         return true;
     }
@@ -108,7 +108,7 @@ final class ShardCounter implements ShardVisitor {
     }
 
     private static String describe(int id, @Nullable String name) {
-        return ShardNames.describe(id, ShardNames.validOrNone(name));
+        return ShardNameCheck.describe(id, ShardNameCheck.validOrNone(name));
     }
 
     private @Nullable String validate(int id, @Nullable ShardStatus status, @Nullable Leadership leadership) {

@@ -11,7 +11,7 @@ final class TransitionLog {
     private static final Log LOG = Log.of("outrigger.health");
 
     private final String member;
-    private final LoggedCauses causes = new LoggedCauses();
+    private final CauseChangeDetector causes = new CauseChangeDetector();
 
     /**
      * @param member the name of this node

@@ -26,7 +26,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     private static final String GATE = "gate:";
     private static final String SHARDS = "shards";
 
-    private VerdictExplanation(String message, BuiltInReason reason) {
+    private VerdictExplanation(String message, BuiltInProblem reason) {
         this(message, Optional.of(reason.action()), Optional.empty());
     }
 
@@ -35,7 +35,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         for (CheckReport check : report.checks()) {
             JobPauses.Job job = check.excusedBy().orElse(null);
             if (job != null && reason.equals(PAUSE + job.id())) {
-                return new VerdictExplanation(job.label() + " has paused the host", BuiltInReason.PAUSE);
+                return new VerdictExplanation(job.label() + " has paused the host", BuiltInProblem.PAUSE);
             }
         }
         Optional<VerdictExplanation> named = reason.startsWith(CheckReport.REASON_PREFIX)
@@ -46,19 +46,19 @@ public record VerdictExplanation(String message, Optional<String> action, Option
                         .findFirst()
                         .map(VerdictExplanation::of);
         return named.orElseGet(() -> switch (reason) {
-            case "starting" -> new VerdictExplanation("the node has not started yet", BuiltInReason.STARTING);
+            case "starting" -> new VerdictExplanation("the node has not started yet", BuiltInProblem.STARTING);
             case "draining" ->
-                new VerdictExplanation("the node is shutting down or leaving its cluster", BuiltInReason.DRAINING);
+                new VerdictExplanation("the node is shutting down or leaving its cluster", BuiltInProblem.DRAINING);
             case "monitor_stalled" ->
-                new VerdictExplanation("the health checks have stopped running", BuiltInReason.MONITOR_STALLED);
+                new VerdictExplanation("the health checks have stopped running", BuiltInProblem.MONITOR_STALLED);
             case SHARDS -> of(report.shards());
             case QUICK_SHARD ->
                 ofShards(
                         "shard " + report.shards().atFault().quick() + " is unavailable, and it decides /health/quick",
-                        BuiltInReason.QUICK_SHARD,
+                        BuiltInProblem.QUICK_SHARD,
                         report.shards());
             case MEMBER_NOT_UP ->
-                new VerdictExplanation("the cluster does not report this node as up", BuiltInReason.MEMBER_NOT_UP);
+                new VerdictExplanation("the cluster does not report this node as up", BuiltInProblem.MEMBER_NOT_UP);
             default -> new VerdictExplanation("", Optional.empty(), Optional.empty());
         });
     }
@@ -70,17 +70,17 @@ public record VerdictExplanation(String message, Optional<String> action, Option
                     Sentences.join(
                             describe(check),
                             "The check " + excuse(check.excusedBy().get())),
-                    BuiltInReason.PAUSE);
+                    BuiltInProblem.PAUSE);
         }
         Optional<HealthResult> result = check.last().map(CheckOutcome::result);
         return switch (check.status()) {
             case STALE ->
                 new VerdictExplanation(
-                        "The check has not run for too long, so its last result does not count.", BuiltInReason.STALE);
+                        "The check has not run for too long, so its last result does not count.", BuiltInProblem.STALE);
             case HUNG ->
                 new VerdictExplanation(
                         describe(check),
-                        result.flatMap(HealthResult::action).or(() -> Optional.of(BuiltInReason.HUNG.action())),
+                        result.flatMap(HealthResult::action).or(() -> Optional.of(BuiltInProblem.HUNG.action())),
                         Optional.empty());
             case UNKNOWN, HEALTHY, DEGRADED, UNHEALTHY ->
                 new VerdictExplanation(
@@ -121,51 +121,51 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     }
 
     private static Optional<String> action(CheckStatus status) {
-        return status == CheckStatus.UNKNOWN ? Optional.of(BuiltInReason.UNKNOWN.action()) : Optional.empty();
+        return status == CheckStatus.UNKNOWN ? Optional.of(BuiltInProblem.UNKNOWN.action()) : Optional.empty();
     }
 
     private static String action(FailureCode code) {
         return switch (code) {
-            case ERROR -> BuiltInReason.ERROR.action();
-            case TIMEOUT -> BuiltInReason.TIMEOUT.action();
+            case ERROR -> BuiltInProblem.ERROR.action();
+            case TIMEOUT -> BuiltInProblem.TIMEOUT.action();
         };
     }
 
     private static VerdictExplanation of(GateReport gate) {
         if (gate.isMaintenance()) {
-            return new VerdictExplanation(describe(gate), BuiltInReason.MAINTENANCE);
+            return new VerdictExplanation(describe(gate), BuiltInProblem.MAINTENANCE);
         }
-        for (BuiltInReason reason : List.of(BuiltInReason.CLOSED_TABLES, BuiltInReason.RESTORE_WAIT)) {
+        for (BuiltInProblem reason : List.of(BuiltInProblem.CLOSED_TABLES, BuiltInProblem.RESTORE_WAIT)) {
             if (reason.label().equals(GATE + gate.libraryName().orElse(""))) {
                 return new VerdictExplanation(describe(gate), reason);
             }
         }
-        boolean restoring = BuiltInReason.RESTORING.label().equals(GATE + gate.name());
-        return new VerdictExplanation(describe(gate), restoring ? BuiltInReason.RESTORING : BuiltInReason.GATE);
+        boolean restoring = BuiltInProblem.RESTORING.label().equals(GATE + gate.name());
+        return new VerdictExplanation(describe(gate), restoring ? BuiltInProblem.RESTORING : BuiltInProblem.GATE);
     }
 
     private static VerdictExplanation of(ShardReport shards) {
         return ofShards(describe(shards), cause(shards), shards);
     }
 
-    private static VerdictExplanation ofShards(String message, BuiltInReason cause, ShardReport shards) {
+    private static VerdictExplanation ofShards(String message, BuiltInProblem cause, ShardReport shards) {
         String action = shards.singleNode() ? cause.singleNodeAction() : cause.action();
         return new VerdictExplanation(message, Optional.of(action), Optional.empty());
     }
 
-    /** Chooses the reason for a shard problem. Only {@link BuiltInReason#SHARDS} advises a restore, so it is for shards known not to be open. */
-    private static BuiltInReason cause(ShardReport shards) {
+    /** Chooses the reason for a shard problem. Only {@link BuiltInProblem#SHARDS} advises a restore, so it is for shards known not to be open. */
+    private static BuiltInProblem cause(ShardReport shards) {
         if (shards.counts().isEmpty()) {
-            return shards.fault().isPresent() ? BuiltInReason.SHARD_PROVIDER : BuiltInReason.STARTING;
+            return shards.fault().isPresent() ? BuiltInProblem.SHARD_PROVIDER : BuiltInProblem.STARTING;
         }
         ShardCounts counts = shards.counts().get();
         if (shards.expired() || (shards.fault().isPresent() && counts.allHealthy())) {
-            return BuiltInReason.SHARD_PROVIDER;
+            return BuiltInProblem.SHARD_PROVIDER;
         }
         if (counts.unavailable() > 0) {
-            return BuiltInReason.SHARDS_UNAVAILABLE;
+            return BuiltInProblem.SHARDS_UNAVAILABLE;
         }
-        return counts.allHealthy() ? BuiltInReason.SHARDS : BuiltInReason.SHARDS_DEGRADED;
+        return counts.allHealthy() ? BuiltInProblem.SHARDS : BuiltInProblem.SHARDS_DEGRADED;
     }
 
     /** Returns the message, the action and the link as one text: {@code read-only. Repair the disk. See https://…}. */

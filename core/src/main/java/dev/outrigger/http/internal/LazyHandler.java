@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * A handler for the event loop that is created at its first request, so that it does not delay the start. Creating it reads classes and files, so
  * the server {@linkplain #load loads} it on another thread, and then calls it on the event loop. Safe for use by any thread.
  */
-public final class LazyHandler implements NonBlockingHandler {
+public final class LazyHandler implements LaneHandOffHandler {
 
     private final Lazy<Handler> handler;
 

@@ -2,8 +2,8 @@ package dev.outrigger.metrics.internal;
 
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.repair.ProtobufRepair;
@@ -53,7 +53,7 @@ public enum ExpositionFormat {
     public static void tryProtobuf(boolean utf8Names) {
         RecordedSamples samples = new RecordedSamples(MetricType.GAUGE, 1);
         samples.add(FixedLabels.NONE, 1);
-        Family family = new Family(Metadata.of("up", MetricType.GAUGE, "", ""), samples, false);
+        Family family = new Family(FamilyMetadata.of("up", MetricType.GAUGE, "", ""), samples, false);
         ProtobufWriter.of(
                 ProtobufRepair.repair(family, NameFilter.everything(), utf8Names, error -> {})
                         .get(0),

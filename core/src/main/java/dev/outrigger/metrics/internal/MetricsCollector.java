@@ -11,8 +11,8 @@ import dev.outrigger.metrics.internal.collect.NamedSource;
 import dev.outrigger.metrics.internal.collect.SourceCalls;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FamilyResult;
-import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.SampleLossException;
 import dev.outrigger.metrics.internal.model.UnservableException;
@@ -116,7 +116,7 @@ public final class MetricsCollector {
         }
 
         private void add(String source, Family family) {
-            Metadata metadata = family.metadata();
+            FamilyMetadata metadata = family.metadata();
             if (Collections.disjoint(names, metadata.usedNames())) {
                 names.addAll(metadata.usedNames());
                 families.add(new SourceFamily(source, family));
@@ -126,8 +126,8 @@ public final class MetricsCollector {
         }
 
         private FailedFamily clash(Family family) {
-            String name =
-                    family.metadata().base() + Metadata.suffixOf(family.type()).text();
+            String name = family.metadata().base()
+                    + FamilyMetadata.suffixOf(family.type()).text();
             String origin = family.content().origin();
             if (origin.isEmpty()) {
                 String message =

@@ -7,7 +7,7 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.metrics.SampleWriter;
-import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.NameSyntax;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class RequestMetrics implements MetricsSource {
      */
     public RequestMetrics(String prefix, List<String> methods) {
         this.methods = List.copyOf(methods);
-        Names.checkMetric(prefix + "_http_requests");
+        NameSyntax.checkMetric(prefix + "_http_requests");
         this.families = new Lazy<>(() -> families(prefix));
     }
 

@@ -4,8 +4,8 @@ import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.Samples;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ final class ScrapeErrors {
             sources.values().forEach(errors -> now.add(errors.labels, errors.count.doubleValue()));
             return now.read(suffixes, losses);
         };
-        return new Family(Metadata.of(name, MetricType.COUNTER, help, ""), counts, false);
+        return new Family(FamilyMetadata.of(name, MetricType.COUNTER, help, ""), counts, false);
     }
 
     /** Records how the writing of a family has ended. */

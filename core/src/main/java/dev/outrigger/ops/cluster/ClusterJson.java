@@ -5,7 +5,7 @@ import dev.outrigger.cluster.Member;
 import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.ShardRegion;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonSchema;
@@ -86,7 +86,7 @@ final class ClusterJson {
         return Response.json(safety.isSafe() ? OK : UNSAFE, JsonWriter.object(json -> {
             json.field("safe", safety.isSafe()).object("risks", lists -> {
                 safety.shardsAtRisk().forEach((risk, shards) -> lists.numbers(risk.label(), shards));
-                lists.strings(BuiltInReason.MEMBERS_NOT_READY.label(), safety.membersNotReady());
+                lists.strings(BuiltInProblem.MEMBERS_NOT_READY.label(), safety.membersNotReady());
             });
             writeNames(json, "shard_names", safety.names());
             json.field("recovered_percent", safety.recoveredPercent());
@@ -97,7 +97,7 @@ final class ClusterJson {
         }));
     }
 
-    private static void write(JsonWriter json, BuiltInReason risk) {
+    private static void write(JsonWriter json, BuiltInProblem risk) {
         json.field("reason", risk.label()).field("message", risk.meaning()).field("action", risk.action());
     }
 
@@ -172,7 +172,7 @@ final class ClusterJson {
                                 .field("reason", JsonSchema.string())
                                 .field("message", JsonSchema.string())
                                 .field("action", JsonSchema.string())))
-                .optional("shards", JsonSchema.listOf(ReplicaTable.schema()))
+                .optional("shards", JsonSchema.listOf(RequestedShardReplicas.schema()))
                 .named("RestartSafety");
     }
 

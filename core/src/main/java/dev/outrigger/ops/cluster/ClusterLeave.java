@@ -2,7 +2,7 @@ package dev.outrigger.ops.cluster;
 
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.concurrent.Waits;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
@@ -127,7 +127,7 @@ public final class ClusterLeave {
         finish(State.FAILED);
         LOG.error(
                 "This node could not leave the cluster, and stays not ready. {}",
-                BuiltInReason.LEAVE_FAILED.action(),
+                BuiltInProblem.LEAVE_FAILED.action(),
                 failure);
         audit.log(OPERATION, "failed", "this node is still in the cluster, or may be");
     }

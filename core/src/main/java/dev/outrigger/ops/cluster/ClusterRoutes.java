@@ -8,7 +8,7 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.ProviderCallTracker;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.JsonBody;
 import dev.outrigger.http.Operation;
@@ -230,10 +230,10 @@ public final class ClusterRoutes {
 
     /** Names all risks, and explains the first. Does not mention {@code force}, which would bring them about. */
     private static String risks(RestartSafety safety) {
-        List<BuiltInReason> risks = safety.reasons().stream()
-                .filter(risk -> risk != BuiltInReason.SINGLE_REPLICA)
+        List<BuiltInProblem> risks = safety.reasons().stream()
+                .filter(risk -> risk != BuiltInProblem.SINGLE_REPLICA)
                 .toList();
-        String labels = risks.stream().map(BuiltInReason::label).collect(Collectors.joining(", "));
+        String labels = risks.stream().map(BuiltInProblem::label).collect(Collectors.joining(", "));
         return Sentences.join(
                 "This node cannot leave safely now: " + labels,
                 risks.stream()

@@ -1,6 +1,6 @@
 package dev.outrigger.ops.cluster;
 
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.shard.ShardProvider;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -90,20 +90,20 @@ public record RestartSafety(
     }
 
     /** Returns the kinds of risk that exist, in the order of the reasons. */
-    List<BuiltInReason> reasons() {
-        Map<BuiltInReason, List<?>> risks = new EnumMap<>(shardsAtRisk());
-        risks.put(BuiltInReason.MEMBERS_NOT_READY, membersNotReady);
+    List<BuiltInProblem> reasons() {
+        Map<BuiltInProblem, List<?>> risks = new EnumMap<>(shardsAtRisk());
+        risks.put(BuiltInProblem.MEMBERS_NOT_READY, membersNotReady);
         risks.values().removeIf(List::isEmpty);
         return List.copyOf(risks.keySet());
     }
 
     /** Returns the shards at risk by the kind of risk, in the order of the reasons. Has a list for each kind. */
-    Map<BuiltInReason, List<Integer>> shardsAtRisk() {
+    Map<BuiltInProblem, List<Integer>> shardsAtRisk() {
         return new EnumMap<>(Map.of(
-                BuiltInReason.QUORUM_LOSS, quorumLoss,
-                BuiltInReason.OFFLINE, offline,
-                BuiltInReason.BELOW_MIN_IN_SYNC, belowMinInSync,
-                BuiltInReason.SINGLE_REPLICA, singleReplica));
+                BuiltInProblem.QUORUM_LOSS, quorumLoss,
+                BuiltInProblem.OFFLINE, offline,
+                BuiltInProblem.BELOW_MIN_IN_SYNC, belowMinInSync,
+                BuiltInProblem.SINGLE_REPLICA, singleReplica));
     }
 
     /** Tells whether the node may stop now: nothing is at risk. */

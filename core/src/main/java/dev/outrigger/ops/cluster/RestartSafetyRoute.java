@@ -60,7 +60,7 @@ public final class RestartSafetyRoute {
             ProviderExecutor executor,
             IntFunction<Optional<String>> leaders) {
         RequestNotes notes = request.notes();
-        Optional<ReplicaTable> table = ReplicaTable.of(request);
+        Optional<RequestedShardReplicas> table = RequestedShardReplicas.of(request);
         CompletionStage<RestartSafety> complete = table.isEmpty()
                 ? verdict.get()
                 : verdict.get()

@@ -4,7 +4,7 @@ import dev.outrigger.shard.ReplicaLocation;
 import dev.outrigger.shard.ReplicaRole;
 import dev.outrigger.shard.ReplicaState;
 import dev.outrigger.shard.ReplicaVisitor;
-import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
     /** The id of the current shard; -1 before the first. */
     private int id = -1;
 
-    private String name = ShardNames.NONE;
+    private String name = ShardNameCheck.NONE;
     private int minInSync;
     private int replicas;
     private int voters;
@@ -43,7 +43,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
         }
         finishShard();
         int lastId = id;
-        startShard(newId, ShardNames.validOrNone(newName), newMinInSync);
+        startShard(newId, ShardNameCheck.validOrNone(newName), newMinInSync);
         if (newId <= lastId) {
             error = "Shard " + describe() + " is reported out of order. Ids must ascend, so it must be above " + lastId
                     + ".";
@@ -82,7 +82,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
     }
 
     private String describe() {
-        return ShardNames.describe(id, name);
+        return ShardNameCheck.describe(id, name);
     }
 
     private void startShard(int newId, String newName, int newMinInSync) {

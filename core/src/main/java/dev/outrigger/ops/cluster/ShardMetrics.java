@@ -25,7 +25,7 @@ public final class ShardMetrics {
 
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
 
-    private final ShardChanges changes = new ShardChanges();
+    private final ShardChangeCounter changes = new ShardChangeCounter();
     private final Callable<RestartSafety> shardSafety;
     private final ProviderCallTracker calls;
     private final BooleanSupplier onlyMember;

@@ -18,7 +18,8 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
     @Override
     public Response respond(ProbeResponses responses, ProbeQuery query) {
         if (query.isDefault()) {
-            ReportResponses.Health encoded = responses.at(query.detailLevel()).health();
+            DetailLevelResponses.Health encoded =
+                    responses.at(query.detailLevel()).health();
             return encoded.complete()
                     .filter(withEmptyList -> query.includeShards())
                     .map(Response.class::cast)
@@ -67,7 +68,7 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
         if (!query.includeShards()) {
             return template.withBody(partialHealth.withoutShards());
         }
-        if (ReportResponses.hasNoShards(report)) {
+        if (DetailLevelResponses.hasNoShards(report)) {
             return template.withBody(partialHealth.withEmptyShards());
         }
         if (query.headersOnly()) {

@@ -6,11 +6,11 @@ import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.internal.CheckReport;
-import dev.outrigger.health.internal.CheckRound;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
+import dev.outrigger.health.internal.OnDemandCheckRound;
 import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.AsyncResponse;
@@ -70,7 +70,7 @@ public final class HealthRoutes {
     private final LongPolls longPolls;
     private final ShardListCache shardListCache;
     private final List<VerdictNotifier> notifiers = new CopyOnWriteArrayList<>();
-    private final TrafficLatch traffic = new TrafficLatch();
+    private final FirstTrafficLatch traffic = new FirstTrafficLatch();
 
     /** Used on the event loop only. */
     private MonitorState monitorState = MonitorState.RUNNING;
@@ -124,7 +124,7 @@ public final class HealthRoutes {
      */
     public void runChecks() throws InterruptedException {
         requireWorkingMonitor();
-        CheckRound round = monitor.beginRound();
+        OnDemandCheckRound round = monitor.beginRound();
         shardListCache.invalidate();
         while (!round.await(ROUND_WAIT)) {
             requireWorkingMonitor();
@@ -155,16 +155,13 @@ public final class HealthRoutes {
         HealthProbe health = new HealthProbe(healthJson, shardListCache, "health");
         HealthProbe livez = new HealthProbe(healthJson, shardListCache, "livez");
         Handler anyCheck = checkHandler(false);
-        Supplier<Operation> healthOperation = HealthOperations::health;
-        Supplier<Operation> readyOperation = HealthOperations::ready;
-        Supplier<Operation> checkOperation = HealthOperations::check;
+        Supplier<Operation> healthOperation = HealthOpenApi::health;
+        Supplier<Operation> readyOperation = HealthOpenApi::ready;
+        Supplier<Operation> checkOperation = HealthOpenApi::check;
         return List.of(
                 constant("/ping", "Returns pong", "pong"),
                 constant("/healthz", "Returns ok as long as the process runs", "ok"),
-                route(
-                                "/health/quick",
-                                "Should traffic go to this node rather than to another?",
-                                HealthOperations::quick)
+                route("/health/quick", "Should traffic go to this node rather than to another?", HealthOpenApi::quick)
                         .handledBy(handler(new QuickProbe())),
                 route("/health", "Liveness, with the full report", healthOperation)
                         .handledBy(handler(health)),
@@ -172,7 +169,7 @@ public final class HealthRoutes {
                         .handledBy(handler(livez)),
                 route("/ready", "Readiness, with its reasons", readyOperation).handledBy(handler(ready)),
                 route("/readyz", "Readiness, with its reasons", readyOperation).handledBy(handler(readyz)),
-                route("/startup", "Has the node started?", HealthOperations::startup)
+                route("/startup", "Has the node started?", HealthOpenApi::startup)
                         .handledBy(handler(new StartupProbe())),
                 route("/health/checks/{name}", "One check", checkOperation).handledBy(anyCheck),
                 route("/livez/{name}", "One liveness check", checkOperation).handledBy(checkHandler(true)),
@@ -281,7 +278,7 @@ public final class HealthRoutes {
 
     private static Route constant(String path, String summary, String word) {
         CompleteResponse response = Response.text(200, word);
-        return route(path, summary, () -> HealthOperations.constant(word)).handledBy(request -> response);
+        return route(path, summary, () -> HealthOpenApi.constant(word)).handledBy(request -> response);
     }
 
     private static Route.Builder route(String path, String summary, Supplier<Operation> operation) {

@@ -4,7 +4,7 @@ import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.Lifecycle;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.VerdictExplanation;
@@ -29,7 +29,7 @@ public final class NodeStatus {
 
     final HealthReport report;
     final Optional<ClusterHealth> cluster;
-    final OverallHealth ownHealth;
+    final NodeHealthSummary ownHealth;
     final Optional<Headline> headline;
 
     private final Sources sources;
@@ -60,7 +60,7 @@ public final class NodeStatus {
         this.report = sources.report().get();
         this.cluster = sources.cluster().get();
         this.leaveHasFailed = sources.leaveHasFailed().getAsBoolean();
-        this.ownHealth = OverallHealth.of(report);
+        this.ownHealth = NodeHealthSummary.of(report);
         this.clusterMessage = cluster.map(ClusterHealth::message).orElse("");
         this.headline = sources.lines().entrySet().stream()
                 .flatMap(line -> headlineOf(line.getKey(), line.getValue()).stream())
@@ -81,7 +81,7 @@ public final class NodeStatus {
                 LibraryNames.class,
                 MemberProblem.class,
                 NodeStatus.class,
-                OverallHealth.class,
+                NodeHealthSummary.class,
                 OverallStatus.class,
                 PreviousRun.class,
                 StatusProblems.class));
@@ -137,7 +137,7 @@ public final class NodeStatus {
         String own = inMaintenance || !ownHealth.failingChecks().isEmpty() ? "" : ownMessage();
         List<String> members =
                 shown.stream().flatMap(entry -> entry.member().stream()).toList();
-        boolean withMissing = shown.stream().noneMatch(entry -> entry.problem().is(BuiltInReason.MISSING_SHARDS));
+        boolean withMissing = shown.stream().noneMatch(entry -> entry.problem().is(BuiltInProblem.MISSING_SHARDS));
         boolean withReduced = health() != OverallStatus.ERROR; // Unavailable shards matter more than lost replicas.
         Optional<String> others = cluster.map(known -> known.messageWithout(members, withMissing, withReduced));
         return join(own, others.orElse(""));

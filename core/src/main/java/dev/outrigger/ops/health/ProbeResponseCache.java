@@ -124,7 +124,7 @@ final class ProbeResponseCache {
     }
 
     private boolean isOld(ProbeResponses responses) {
-        return monitor.uptimeNanos() - responses.report().uptime().toNanos() >= ReportResponses.MAX_AGE_NANOS;
+        return monitor.uptimeNanos() - responses.report().uptime().toNanos() >= DetailLevelResponses.MAX_AGE_NANOS;
     }
 
     /**

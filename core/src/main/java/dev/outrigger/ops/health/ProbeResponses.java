@@ -17,8 +17,8 @@ import java.util.List;
 record ProbeResponses(
         HealthReport report,
         ETags etags,
-        ReportResponses summary,
-        ReportResponses full,
+        DetailLevelResponses summary,
+        DetailLevelResponses full,
         CompleteResponse quick,
         CompleteResponse startup,
         boolean large) {
@@ -30,8 +30,8 @@ record ProbeResponses(
         return new ProbeResponses(
                 report,
                 tags,
-                new ReportResponses(report, healthJson, DetailLevel.SUMMARY, tags),
-                new ReportResponses(report, healthJson, DetailLevel.FULL, tags),
+                new DetailLevelResponses(report, healthJson, DetailLevel.SUMMARY, tags),
+                new DetailLevelResponses(report, healthJson, DetailLevel.FULL, tags),
                 quick,
                 Response.json(report.started() ? 200 : 503, healthJson.startup(report))
                         .withHeader("ETag", tags.startup().headerValue()),
@@ -60,7 +60,7 @@ record ProbeResponses(
 
     /**
      * Returns the responses for a new report as {@link #next} does, but encodes nothing if the node is ready, no verdict has changed and the report is small.
-     * Then only responses that show checks are outdated, and {@link ReportResponses} renews them on request.
+     * Then only responses that show checks are outdated, and {@link DetailLevelResponses} renews them on request.
      */
     ProbeResponses nextOnRequest(HealthReport newReport, HealthJson healthJson) {
         boolean same = !newReport.checks().isEmpty()
@@ -97,7 +97,7 @@ record ProbeResponses(
         return new ProbeResponses(report.at(uptime), etags, summary, full, quick, startup, large);
     }
 
-    ReportResponses at(DetailLevel detailLevel) {
+    DetailLevelResponses at(DetailLevel detailLevel) {
         return switch (detailLevel) {
             case SUMMARY -> summary;
             case FULL -> full;

@@ -5,7 +5,7 @@ import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.MemberProblem.Since;
 import dev.outrigger.cluster.internal.MemberRow;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -76,7 +76,7 @@ public final class ProblemTimes {
     private static String key(HealthReport report, String reason) {
         CheckStatus status = statusOf(report, reason);
         boolean severe =
-                reason.equals(BuiltInReason.SHARDS.label()) ? !report.shards().ruleHolds() : status.isFailing();
+                reason.equals(BuiltInProblem.SHARDS.label()) ? !report.shards().ruleHolds() : status.isFailing();
         return severe + reason;
     }
 
@@ -92,10 +92,10 @@ public final class ProblemTimes {
 
     /** Tells whether the last report knew the state of what a reason names. */
     private boolean wasKnown(String reason) {
-        if (reason.equals(BuiltInReason.SHARDS.label())) {
+        if (reason.equals(BuiltInProblem.SHARDS.label())) {
             return lastReport.started() && lastReport.shards().counts().isPresent();
         }
-        return reason.equals(BuiltInReason.STARTING.label())
+        return reason.equals(BuiltInProblem.STARTING.label())
                 || (lastReport.started() && statusOf(lastReport, reason) != CheckStatus.UNKNOWN);
     }
 
@@ -149,7 +149,7 @@ public final class ProblemTimes {
             return problem;
         }
         return problem.withSince(Optional.ofNullable(
-                problem.is(BuiltInReason.MONITOR_STALLED)
+                problem.is(BuiltInProblem.MONITOR_STALLED)
                         ? new Since(clock.instant().minusNanos(monitor.nanosSinceHeartbeat()), true)
                         : observed.get(entry.key())));
     }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param title the name of the probe in the last line of the text format
  * @param traffic gets the reports of selected checks, by which a node can be ready that is not ready otherwise
  */
-record ReadyProbe(HealthJson healthJson, String title, TrafficLatch traffic) implements Probe {
+record ReadyProbe(HealthJson healthJson, String title, FirstTrafficLatch traffic) implements Probe {
 
     private static final List<String> ONLY_DRAINING = List.of("draining");
 

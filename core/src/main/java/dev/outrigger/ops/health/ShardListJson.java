@@ -9,7 +9,7 @@ import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
-import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ final class ShardListJson implements ShardVisitor {
      * The longest possible entry is shorter: five numbers, the longest texts, the field names, and a name, whose
      * characters need up to three bytes each.
      */
-    static final int MAX_ENTRY_BYTES = 256 + 3 * ShardNames.MAX_LENGTH;
+    static final int MAX_ENTRY_BYTES = 256 + 3 * ShardNameCheck.MAX_LENGTH;
 
     private static final ShardStatus[] STATUSES = ShardStatus.values();
     private static final byte[] ID = ascii("{\"id\":");
@@ -93,7 +93,7 @@ final class ShardListJson implements ShardVisitor {
         }
         put(ID);
         putNumber(id);
-        putName(ShardNames.validOrNone(name));
+        putName(ShardNameCheck.validOrNone(name));
         put(STATUS[2 * status.ordinal() + (leadership == Leadership.LOCAL ? 1 : 0)]);
         putNumber(term);
         put(COMMIT_INDEX);

@@ -8,7 +8,7 @@ import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.cluster.internal.PeerFault;
 import dev.outrigger.cluster.internal.ShardIdSet;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.HealthReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class StatusProblems {
 
         /** Tells whether the problem is that the member is away. */
         boolean isAbsence() {
-            return Stream.of(BuiltInReason.NO_ANSWER, BuiltInReason.UNREACHABLE, BuiltInReason.DOWN)
+            return Stream.of(BuiltInProblem.NO_ANSWER, BuiltInProblem.UNREACHABLE, BuiltInProblem.DOWN)
                     .anyMatch(problem::is);
         }
     }
@@ -62,8 +62,8 @@ final class StatusProblems {
         StatusProblems problems = new StatusProblems();
         String self = cluster.map(ClusterHealth::self).orElse(nodeId);
         List<MemberProblem> own = reported.stream()
-                .map(problem -> leaveHasFailed && problem.is(BuiltInReason.DRAINING)
-                        ? MemberProblem.of(BuiltInReason.LEAVE_FAILED, LEAVE_FAILED)
+                .map(problem -> leaveHasFailed && problem.is(BuiltInProblem.DRAINING)
+                        ? MemberProblem.of(BuiltInProblem.LEAVE_FAILED, LEAVE_FAILED)
                         : problem)
                 .toList();
         own.stream().filter(problem -> !mayBeConsequence(problem)).forEach(problem -> problems.add(self, problem));
@@ -71,14 +71,14 @@ final class StatusProblems {
         boolean consequence =
                 cluster.filter(known -> isConsequence(report, known)).isPresent();
         own.stream()
-                .filter(problem -> mayBeConsequence(problem) && !(problem.is(BuiltInReason.SHARDS) && consequence))
+                .filter(problem -> mayBeConsequence(problem) && !(problem.is(BuiltInProblem.SHARDS) && consequence))
                 .forEach(problem -> problems.add(self, problem));
         return problems.entries;
     }
 
     /** Tells whether other members can be the cause: a node does not start, and has no shards, without a majority. */
     private static boolean mayBeConsequence(MemberProblem problem) {
-        return problem.is(BuiltInReason.SHARDS) || problem.is(BuiltInReason.STARTING) || problem.isGate();
+        return problem.is(BuiltInProblem.SHARDS) || problem.is(BuiltInProblem.STARTING) || problem.isGate();
     }
 
     /** Tells whether the shards of this node are only not well because other members are away: they miss a replica, or a majority. */
@@ -107,7 +107,7 @@ final class StatusProblems {
         // While a member is away, missing shards are no problem of their own: they come back with the member.
         if (!cluster.missing().isEmpty() && !isAnyAway(cluster)) {
             String shards = ShardIdSet.describeCount(cluster.missing().count());
-            MemberProblem missing = MemberProblem.of(BuiltInReason.MISSING_SHARDS, "No member serves " + shards);
+            MemberProblem missing = MemberProblem.of(BuiltInProblem.MISSING_SHARDS, "No member serves " + shards);
             entries.add(new Entry(Optional.empty(), missing, Optional.empty()));
         }
         cluster.rows().stream()
@@ -139,12 +139,12 @@ final class StatusProblems {
     private void addOther(MemberHealth member, ClusterHealth cluster) {
         String state = "is " + member.status().label();
         if (member.status().isGone()) {
-            add(member.address(), MemberProblem.of(BuiltInReason.DOWN, state));
+            add(member.address(), MemberProblem.of(BuiltInProblem.DOWN, state));
             return;
         }
         if (!member.answers()) {
-            String action = member.fault().map(PeerFault::action).orElse(BuiltInReason.NO_ANSWER.action());
-            MemberProblem silence = new MemberProblem(BuiltInReason.NO_ANSWER.label(), member.silence(), action, "");
+            String action = member.fault().map(PeerFault::action).orElse(BuiltInProblem.NO_ANSWER.action());
+            MemberProblem silence = new MemberProblem(BuiltInProblem.NO_ANSWER.label(), member.silence(), action, "");
             entries.add(new Entry(Optional.of(member.address()), silence, member.fault()));
             return;
         }
@@ -152,9 +152,9 @@ final class StatusProblems {
                 cluster.rowOf(member.address()).map(MemberRow::problems).orElse(List.of());
         if (member.isAway()) {
             told.stream() // Its start or a failing check may be the reason why the cluster cannot reach it.
-                    .filter(problem -> problem.is(BuiltInReason.STARTING) || problem.isCheck())
+                    .filter(problem -> problem.is(BuiltInProblem.STARTING) || problem.isCheck())
                     .forEach(problem -> add(member.address(), problem));
-            add(member.address(), MemberProblem.of(BuiltInReason.UNREACHABLE, state));
+            add(member.address(), MemberProblem.of(BuiltInProblem.UNREACHABLE, state));
             return;
         }
         if (told.isEmpty()) { // The member runs an older version, or does not tell its health.

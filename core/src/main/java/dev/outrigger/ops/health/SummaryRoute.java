@@ -1,6 +1,6 @@
 package dev.outrigger.ops.health;
 
-import dev.outrigger.cluster.internal.LocalShards;
+import dev.outrigger.cluster.internal.LocalShardObserver;
 import dev.outrigger.cluster.internal.MemberDetails;
 import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.MemberSummary;
@@ -41,7 +41,7 @@ public final class SummaryRoute implements Handler {
 
     private final HealthMonitor monitor;
     private final ProblemTimes times;
-    private final LocalShards shards;
+    private final LocalShardObserver shards;
     private final Supplier<Optional<Boolean>> shardsAllowRestart;
     private final LongSupplier nanoTime;
 
@@ -54,7 +54,7 @@ public final class SummaryRoute implements Handler {
     private SummaryRoute(
             HealthMonitor monitor,
             ProblemTimes times,
-            LocalShards shards,
+            LocalShardObserver shards,
             Supplier<Optional<Boolean>> shardsAllowRestart,
             LongSupplier nanoTime) {
         this.monitor = monitor;
@@ -76,7 +76,7 @@ public final class SummaryRoute implements Handler {
     public static SummaryRoute of(
             HealthMonitor monitor,
             ProblemTimes times,
-            LocalShards shards,
+            LocalShardObserver shards,
             Supplier<Optional<Boolean>> shardsAllowRestart,
             LongSupplier nanoTime) {
         SummaryRoute route = new SummaryRoute(monitor, times, shards, shardsAllowRestart, nanoTime);
@@ -98,7 +98,7 @@ public final class SummaryRoute implements Handler {
     }
 
     private void publish(HealthReport report) {
-        OverallHealth health = OverallHealth.of(report);
+        NodeHealthSummary health = NodeHealthSummary.of(report);
         boolean checksPass = report.checks().stream().allMatch(check -> check.status() == CheckStatus.HEALTHY);
         MemberSummary summary = new MemberSummary(
                 health.status(), health.message(), checksPass, shards.latest(), Optional.of(details(report)));

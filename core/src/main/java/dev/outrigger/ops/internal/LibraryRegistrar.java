@@ -3,7 +3,7 @@ package dev.outrigger.ops.internal;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.LibraryCheck;
+import dev.outrigger.health.internal.LibraryNamedCheck;
 import dev.outrigger.health.internal.MonitoredGate;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
@@ -58,7 +58,7 @@ public final class LibraryRegistrar implements Registrar {
 
     @Override
     public Registrar check(String name, CheckOptions options, HealthCheck check) {
-        sidecar.check(name, options, new LibraryCheck(check));
+        sidecar.check(name, options, new LibraryNamedCheck(check));
         return this;
     }
 

@@ -9,8 +9,8 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.http.internal.LaneHandOffHandler;
 import dev.outrigger.http.internal.LazyHandler;
-import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.MetricsFeature;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * shortly before the scraper's timeout is left out. A small exposition is sent
  * with its length, a large one piece by piece as the scraper reads it. HEAD calls no source.
  */
-public final class MetricsRoute implements NonBlockingHandler {
+public final class MetricsRoute implements LaneHandOffHandler {
 
     private static final Log LOG = Log.of("outrigger.metrics");
 

@@ -189,7 +189,7 @@ class HealthMonitorLifecycleTest {
                 .filteredOn(Transition::subject, "ready")
                 .last()
                 .returns("gate:recovery: replaying again", Transition::reason)
-                .returns("gate:recovery: replaying again. " + BuiltInReason.GATE.action(), Transition::explanation);
+                .returns("gate:recovery: replaying again. " + BuiltInProblem.GATE.action(), Transition::explanation);
     }
 
     @Test

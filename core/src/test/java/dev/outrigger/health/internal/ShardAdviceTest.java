@@ -51,7 +51,7 @@ class ShardAdviceTest {
     void aProviderThatHangsHasItsOwnAction() {
         ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(withShard(ShardStatus.HEALTHY)));
         monitor.advance(Duration.ofSeconds(2));
-        assertThat(advice(monitor)).isEqualTo(BuiltInReason.SHARD_PROVIDER.action());
+        assertThat(advice(monitor)).isEqualTo(BuiltInProblem.SHARD_PROVIDER.action());
     }
 
     @Test

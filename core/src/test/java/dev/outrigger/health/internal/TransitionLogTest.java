@@ -251,10 +251,10 @@ class TransitionLogTest {
         assertThat(lines(monitor))
                 .containsExactly(
                         "WARN node-1: the node is not ready: gate:restoring: table orders. "
-                                        + BuiltInReason.RESTORING.action(),
+                                        + BuiltInProblem.RESTORING.action(),
                                 "WARN node-1: the node refuses traffic at /health/quick: gate:restoring: table orders",
                         "WARN node-1: the node is degraded and not ready: shards: 1 of 1 here unavailable. Shard 0 is unavailable. "
-                                        + BuiltInReason.SHARDS_UNAVAILABLE.action(),
+                                        + BuiltInProblem.SHARDS_UNAVAILABLE.action(),
                                 "INFO node-1: the node refuses traffic at /health/quick: gate:restoring: table orders; quick_shard: shard 0 is unavailable, and it decides /health/quick");
     }
 }

@@ -27,7 +27,7 @@ class TroubleshootingPageTest {
 
     private static String reasons() {
         StringBuilder text = new StringBuilder(START);
-        for (BuiltInReason reason : BuiltInReason.values()) {
+        for (BuiltInProblem reason : BuiltInProblem.values()) {
             text.append("\n### `").append(reason.label()).append("`\n\n");
             text.append(reason.meaning()).append("\n\n");
             text.append("- **Look at** ").append(reason.evidence()).append('\n');

@@ -10,7 +10,7 @@ import static dev.outrigger.shard.ReplicaState.OFFLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.shard.ReplicaVisitor;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
@@ -146,7 +146,7 @@ class RestartSafetyTest {
     void aMemberThatIsNotReadyPreventsARestartAndALeave() throws Exception {
         replicas.shard(1).with(LOCAL, VOTER, IN_SYNC);
         RestartSafety safety = verdict().withMembersNotReady(List.of("n2"));
-        assertThat(safety.reasons()).containsExactly(BuiltInReason.SINGLE_REPLICA, BuiltInReason.MEMBERS_NOT_READY);
+        assertThat(safety.reasons()).containsExactly(BuiltInProblem.SINGLE_REPLICA, BuiltInProblem.MEMBERS_NOT_READY);
         assertThat(safety.isSafeToLeave()).isFalse();
         assertThat(safety.forOnlyMember().isSafe()).isFalse();
         assertThat(safety.forOnlyMember().withMembersNotReady(List.of()).isSafe())

@@ -6,7 +6,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.FakeShardProvider;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
@@ -259,7 +259,7 @@ class HealthRoutesTest {
         client.monitor.healthMonitor.drain();
         assertThat(client.get("/ready?verbose&only=engine"))
                 .isEqualTo("503 [+]engine ok\n[-]draining failed: the node is shutting down or leaving its cluster. "
-                        + BuiltInReason.DRAINING.action() + "\nready check failed\n");
+                        + BuiltInProblem.DRAINING.action() + "\nready check failed\n");
     }
 
     @Test
@@ -280,9 +280,9 @@ class HealthRoutesTest {
                         [-]shards failed: 2 of 2 here unavailable. Shards 0 and 1 are unavailable. %s
                         ready check failed
                         """.formatted(
-                        BuiltInReason.STARTING.action(),
-                        BuiltInReason.GATE.action(),
-                        BuiltInReason.SHARDS_UNAVAILABLE.action()));
+                        BuiltInProblem.STARTING.action(),
+                        BuiltInProblem.GATE.action(),
+                        BuiltInProblem.SHARDS_UNAVAILABLE.action()));
         assertThat(client.getAnonymously("/ready?verbose")).contains("\n[-]gate:recovery failed: reason withheld\n");
     }
 
@@ -300,7 +300,7 @@ class HealthRoutesTest {
         assertThat(client.get("/ready")).contains("\"code\":null," + action).endsWith("""
                         "problems":[{"reason":"gate:recovery","message":"reading the log","action":"%s"},\
                         {"reason":"check:disk","message":"full",%s]}""".formatted(
-                        BuiltInReason.GATE.action(), action));
+                        BuiltInProblem.GATE.action(), action));
         assertThat(client.get("/ready?verbose"))
                 .contains("[-]disk failed: full. Free space on /data. See https://wiki.example/disk\n");
         for (String path : List.of("/health", "/ready", "/ready?verbose", "/health/checks/disk")) {

@@ -11,7 +11,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
-import dev.outrigger.health.internal.LibraryCheck;
+import dev.outrigger.health.internal.LibraryNamedCheck;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
 import dev.outrigger.naming.LibraryNames;
@@ -30,7 +30,7 @@ class NodeStatusTest {
     private final HealthMonitorBuilder builder = HealthMonitor.builder()
             .names(names)
             .check("engine", CheckOptions.readiness(), engine)
-            .check("disk", CheckOptions.readiness(), new LibraryCheck(disk));
+            .check("disk", CheckOptions.readiness(), new LibraryNamedCheck(disk));
     private final List<MemberHealth> notWell = new ArrayList<>();
     private Optional<String> headline = Optional.empty();
     private ShardIdSet missing = ShardIdSet.NONE;

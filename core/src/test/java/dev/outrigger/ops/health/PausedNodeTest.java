@@ -6,7 +6,7 @@ import dev.outrigger.cluster.internal.MemberProblem;
 import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.health.internal.SwitchableCheck;
@@ -88,16 +88,16 @@ class PausedNodeTest {
 
     @Test
     void theStatusThatPagesAndMembersReadAdvisesToWait() {
-        assertThat(OverallHealth.of(client.routes.report()).status()).isEqualTo(OverallStatus.DEGRADED);
+        assertThat(NodeHealthSummary.of(client.routes.report()).status()).isEqualTo(OverallStatus.DEGRADED);
         assertThat(MemberProblem.in(client.routes.report()))
                 .startsWith(
                         new MemberProblem(
                                 "check:engine",
                                 "closed. The check does not fail liveness for now, since backup job b1 has paused the host.",
-                                BuiltInReason.PAUSE.action(),
+                                BuiltInProblem.PAUSE.action(),
                                 ""),
                         new MemberProblem(
-                                "pause:b1", "backup job b1 has paused the host", BuiltInReason.PAUSE.action(), ""));
+                                "pause:b1", "backup job b1 has paused the host", BuiltInProblem.PAUSE.action(), ""));
     }
 
     @Test

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
@@ -73,7 +73,7 @@ class StalledMonitorTest {
         assertThat(node.get("/health/quick")).isEqualTo("503 UNAVAILABLE");
         assertThat(node.get("/ready"))
                 .startsWith("503 {\"ok\":false,\"status\":\"not_ready\",\"reasons\":[\"monitor_stalled\"],")
-                .contains(BuiltInReason.MONITOR_STALLED.action());
+                .contains(BuiltInProblem.MONITOR_STALLED.action());
         assertThat(node.statusCode("/livez")).isEqualTo(200);
         assertThat(node.statusCode("/startup")).isEqualTo(200);
 
@@ -141,7 +141,7 @@ class StalledMonitorTest {
         client.lane.runAll();
 
         String reason =
-                "monitor_stalled: the health checks have stopped running. " + BuiltInReason.MONITOR_STALLED.action();
+                "monitor_stalled: the health checks have stopped running. " + BuiltInProblem.MONITOR_STALLED.action();
         assertThat(events.lines())
                 .contains(
                         "WARN node0: the node is not ready, and refuses traffic: " + reason,

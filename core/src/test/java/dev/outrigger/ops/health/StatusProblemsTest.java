@@ -14,7 +14,7 @@ import dev.outrigger.cluster.internal.PeerFault;
 import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.BuiltInReason;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.FakeShardProvider;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthReport;
@@ -66,7 +66,7 @@ class StatusProblemsTest {
                     .containsExactly(new MemberProblem(
                             "shards",
                             message + "the shard provider fails: disk is read-only",
-                            BuiltInReason.SHARD_PROVIDER.action(),
+                            BuiltInProblem.SHARD_PROVIDER.action(),
                             ""));
         }
     }
@@ -126,13 +126,13 @@ class StatusProblemsTest {
     @Test
     void aMemberThatIsAwayIsTheCauseOfShardsThatMissAReplica() {
         shard = ShardStatus.DEGRADED;
-        assertThat(problems()).containsExactly("n1 shards: " + BuiltInReason.SHARDS_DEGRADED.action());
+        assertThat(problems()).containsExactly("n1 shards: " + BuiltInProblem.SHARDS_DEGRADED.action());
         notWell("n2", true, MemberStatus.UNREACHABLE);
         notWell("n3", false, MemberStatus.UNREACHABLE);
         assertThat(problems())
                 .containsExactly(
-                        "n2 unreachable: " + BuiltInReason.UNREACHABLE.action(),
-                        "n3 no_answer: " + BuiltInReason.NO_ANSWER.action());
+                        "n2 unreachable: " + BuiltInProblem.UNREACHABLE.action(),
+                        "n3 no_answer: " + BuiltInProblem.NO_ANSWER.action());
     }
 
     @Test
@@ -140,7 +140,8 @@ class StatusProblemsTest {
         notWell("n2", true, MemberStatus.DOWN);
         notWell("n3", false, MemberStatus.DOWN);
         assertThat(problems())
-                .containsExactly("n2 down: " + BuiltInReason.DOWN.action(), "n3 down: " + BuiltInReason.DOWN.action());
+                .containsExactly(
+                        "n2 down: " + BuiltInProblem.DOWN.action(), "n3 down: " + BuiltInProblem.DOWN.action());
     }
 
     @Test
@@ -149,14 +150,14 @@ class StatusProblemsTest {
         tells(
                 "n2",
                 MemberStatus.UNREACHABLE,
-                MemberProblem.of(BuiltInReason.STARTING, "the node has not started yet"),
+                MemberProblem.of(BuiltInProblem.STARTING, "the node has not started yet"),
                 new MemberProblem("check:replicas", "the data is of another cluster", "Move it away", ""),
-                MemberProblem.of(BuiltInReason.SHARDS, "4 of 4 here unavailable"));
+                MemberProblem.of(BuiltInProblem.SHARDS, "4 of 4 here unavailable"));
         assertThat(problems())
                 .containsExactly(
-                        "n2 starting: " + BuiltInReason.STARTING.action(),
+                        "n2 starting: " + BuiltInProblem.STARTING.action(),
                         "n2 check:replicas: Move it away",
-                        "n2 unreachable: " + BuiltInReason.UNREACHABLE.action());
+                        "n2 unreachable: " + BuiltInProblem.UNREACHABLE.action());
     }
 
     @Test
@@ -164,7 +165,7 @@ class StatusProblemsTest {
         shard = ShardStatus.UNAVAILABLE;
         leadership = Leadership.NONE;
         notWell("n2", false, MemberStatus.UNREACHABLE);
-        assertThat(problems()).containsExactly("n2 no_answer: " + BuiltInReason.NO_ANSWER.action());
+        assertThat(problems()).containsExactly("n2 no_answer: " + BuiltInProblem.NO_ANSWER.action());
     }
 
     @Test
@@ -178,9 +179,9 @@ class StatusProblemsTest {
                 Optional.empty(),
                 Optional.empty());
         notWell.add(alone);
-        assertThat(problems()).containsExactly("n2 unreachable: " + BuiltInReason.UNREACHABLE.action());
+        assertThat(problems()).containsExactly("n2 unreachable: " + BuiltInProblem.UNREACHABLE.action());
         notWell("n3", false, MemberStatus.UNREACHABLE);
-        assertThat(problems()).containsExactly("n3 no_answer: " + BuiltInReason.NO_ANSWER.action());
+        assertThat(problems()).containsExactly("n3 no_answer: " + BuiltInProblem.NO_ANSWER.action());
     }
 
     @Test

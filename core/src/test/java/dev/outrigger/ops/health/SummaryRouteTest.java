@@ -3,7 +3,7 @@ package dev.outrigger.ops.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.cluster.internal.LocalShards;
+import dev.outrigger.cluster.internal.LocalShardObserver;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.http.CompleteResponse;
@@ -23,7 +23,7 @@ class SummaryRouteTest {
     private final SummaryRoute route = SummaryRoute.of(
             monitor.healthMonitor,
             ProblemTimes.of(monitor.healthMonitor, InstantSource.system()),
-            LocalShards.of(monitor.healthMonitor, monitor.clock),
+            LocalShardObserver.of(monitor.healthMonitor, monitor.clock),
             Optional::empty,
             monitor.clock);
 

@@ -19,7 +19,7 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
 import dev.outrigger.ops.FakeRequest;
@@ -288,7 +288,7 @@ class MetricsRouteTest {
     }
 
     private static MetricFamily family(Samples samples) {
-        return new Family(Metadata.of("large", MetricType.GAUGE, "", ""), samples, false);
+        return new Family(FamilyMetadata.of("large", MetricType.GAUGE, "", ""), samples, false);
     }
 
     private Route route(MetricFamily... families) {

@@ -11,7 +11,7 @@ class ShardNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"orders-3", "[logs-2026.12.17][0]", "a \"b\" \\ c", "größe", "注文-3", "\ud83d\ude80-1"})
     void aPrintableNameStaysAsItIs(String name) {
-        assertThat(ShardNames.validOrNone(name)).isEqualTo(name);
+        assertThat(ShardNameCheck.validOrNone(name)).isEqualTo(name);
     }
 
     @ParameterizedTest
@@ -19,24 +19,24 @@ class ShardNamesTest {
             strings = {"a\nb", "\u0000", "a\u007f", "ü\n", "a\u0085b", "a\u2028b", "a\u2029b", "a\ud83d", "\ude80\ud83d"
             })
     void aNameThatDoesNotPrintInOneLineIsIgnored(String name) {
-        assertThat(ShardNames.validOrNone(name)).isEmpty();
+        assertThat(ShardNameCheck.validOrNone(name)).isEmpty();
     }
 
     @Test
     void aNameHasAtMost256Characters() {
-        assertThat(ShardNames.validOrNone("a".repeat(256))).hasSize(256);
-        assertThat(ShardNames.validOrNone("a".repeat(257))).isEmpty();
+        assertThat(ShardNameCheck.validOrNone("a".repeat(256))).hasSize(256);
+        assertThat(ShardNameCheck.validOrNone("a".repeat(257))).isEmpty();
     }
 
     @Test
     void anAbsentNameIsEmpty() {
-        assertThat(ShardNames.validOrNone(null)).isEmpty();
-        assertThat(ShardNames.validOrNone("")).isEmpty();
+        assertThat(ShardNameCheck.validOrNone(null)).isEmpty();
+        assertThat(ShardNameCheck.validOrNone("")).isEmpty();
     }
 
     @Test
     void messagesHaveTheNameBehindTheId() {
-        assertThat(ShardNames.describe(7, "orders-3")).isEqualTo("7 (orders-3)");
-        assertThat(ShardNames.describe(7, ShardNames.NONE)).isEqualTo("7");
+        assertThat(ShardNameCheck.describe(7, "orders-3")).isEqualTo("7 (orders-3)");
+        assertThat(ShardNameCheck.describe(7, ShardNameCheck.NONE)).isEqualTo("7");
     }
 }

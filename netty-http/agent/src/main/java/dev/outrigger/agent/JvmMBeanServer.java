@@ -32,14 +32,14 @@ final class JvmMBeanServer extends ReadOnlyMBeanServer {
     /** Created at the first read, so not on the thread that starts the host. */
     static final JvmMBeanServer INSTANCE = new JvmMBeanServer();
 
-    private final Map<ObjectName, QuietMXBean> mbeans = new HashMap<>();
+    private final Map<ObjectName, SelfDescribingMXBean> mbeans = new HashMap<>();
     private final Set<String> domains = new HashSet<>();
 
     private JvmMBeanServer() {
         for (Class<? extends PlatformManagedObject> type : ManagementFactory.getPlatformManagementInterfaces()) {
             if (!LEFT_OUT.contains(type.getName())) {
                 for (PlatformManagedObject mxbean : ManagementFactory.getPlatformMXBeans(type)) {
-                    mbeans.computeIfAbsent(nameOf(mxbean), name -> new QuietMXBean(mxbean));
+                    mbeans.computeIfAbsent(nameOf(mxbean), name -> new SelfDescribingMXBean(mxbean));
                 }
             }
         }
@@ -103,8 +103,8 @@ final class JvmMBeanServer extends ReadOnlyMBeanServer {
         return mbean(name).getImplementationClass().getClassLoader();
     }
 
-    private QuietMXBean mbean(ObjectName name) throws InstanceNotFoundException {
-        QuietMXBean mbean = mbeans.get(name);
+    private SelfDescribingMXBean mbean(ObjectName name) throws InstanceNotFoundException {
+        SelfDescribingMXBean mbean = mbeans.get(name);
         if (mbean == null) {
             throw new InstanceNotFoundException(name.toString());
         }

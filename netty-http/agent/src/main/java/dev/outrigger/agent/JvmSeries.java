@@ -67,7 +67,7 @@ final class JvmSeries {
         JvmThreadsMetrics.builder().register(adapting);
         Agent.ifPermitted(() -> ProcessMetrics.builder().register(adapting), "The series process_* are missing");
         if (ModuleLayer.boot().findModule("jdk.management").isPresent()) {
-            served.register(PoolAllocations.listening());
+            served.register(MemoryPoolAllocations.listening());
         }
         if (!namesOf020) {
             JvmCompilationMetrics.builder().register(adapting);

@@ -23,13 +23,13 @@ final class PasswordGuard {
     private static final String BASIC = "Basic ";
 
     private final String userPrefix;
-    private final PasswordChecks checks;
+    private final PasswordHashVerifier checks;
     private final Problem refusal;
 
     /** @param tokens whether the sidecar has tokens, which are accepted too */
     PasswordGuard(ExporterPassword password, boolean tokens) {
         this.userPrefix = password.username() + ":";
-        this.checks = new PasswordChecks(password.isRight());
+        this.checks = new PasswordHashVerifier(password.isRight());
         Problem basic = Problem.of(
                         401,
                         "Send the user name and password of the exporter's file with Basic authentication"

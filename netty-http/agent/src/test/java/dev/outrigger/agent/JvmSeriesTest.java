@@ -117,7 +117,7 @@ class JvmSeriesTest {
 
     @Test
     void theAllocationsOfAPoolAreTheSumOfItsGrowth() {
-        PoolAllocations allocations = new PoolAllocations();
+        MemoryPoolAllocations allocations = new MemoryPoolAllocations();
         for (long used : new long[] {100, 10, 50, 70}) {
             allocations.observe("eden", new MemoryUsage(0, used, used, -1));
         }

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
@@ -36,7 +36,7 @@ public record BackupContext(
         String nodeId,
         WriterName writer,
         String bootId,
-        Product product,
+        HostProduct product,
         BackupSource source,
         Throttle throttle,
         int parallelShards,

@@ -54,7 +54,7 @@ public interface JobControl {
     }
 
     /**
-     * Waits while another job of this type holds the {@link TransferSlot}, which it took while this job was stalled. Called before each transfer.
+     * Waits while another job of this type holds the {@link JobTransferLock}, which it took while this job was stalled. Called before each transfer.
      *
      * @throws JobStoppedException if the job must stop
      */

@@ -25,7 +25,7 @@ public record RestoreContext(
         Throttle testRestoreThrottle,
         int parallelShards,
         DamageListener damageListener,
-        RestorePriority priority,
+        TestRestorePreemption priority,
         KnownFiles knownFiles) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is less than 1 */

@@ -29,7 +29,7 @@ public final class StoreWaitTracker {
     private static final ThreadLocal<StoreWaitTracker> CURRENT = new ThreadLocal<>();
 
     private final LongSupplier nanoTime;
-    private final TransferSlot slot;
+    private final JobTransferLock slot;
     private final Runnable changed;
     private final Optional<ParallelCalls.Scheduler> scheduler;
     private final AtomicInteger openCalls = new AtomicInteger();
@@ -49,19 +49,22 @@ public final class StoreWaitTracker {
 
     /** Creates a tracker for work that shares no slot. */
     public StoreWaitTracker(LongSupplier nanoTime) {
-        this(nanoTime, new TransferSlot(), () -> {});
+        this(nanoTime, new JobTransferLock(), () -> {});
     }
 
     /**
      * @param slot shared by all jobs of the type
      * @param changed called when a wait begins or ends, except when a silence becomes too long; must not throw
      */
-    public StoreWaitTracker(LongSupplier nanoTime, TransferSlot slot, Runnable changed) {
+    public StoreWaitTracker(LongSupplier nanoTime, JobTransferLock slot, Runnable changed) {
         this(nanoTime, slot, changed, Optional.empty());
     }
 
     private StoreWaitTracker(
-            LongSupplier nanoTime, TransferSlot slot, Runnable changed, Optional<ParallelCalls.Scheduler> scheduler) {
+            LongSupplier nanoTime,
+            JobTransferLock slot,
+            Runnable changed,
+            Optional<ParallelCalls.Scheduler> scheduler) {
         this.nanoTime = nanoTime;
         this.slot = slot;
         this.changed = changed;
@@ -70,7 +73,7 @@ public final class StoreWaitTracker {
 
     /** Returns a tracker for simulated work, whose {@link ParallelCalls} start no thread themselves. */
     public static StoreWaitTracker scheduledBy(ParallelCalls.Scheduler scheduler) {
-        return new StoreWaitTracker(() -> 0, new TransferSlot(), () -> {}, Optional.of(scheduler));
+        return new StoreWaitTracker(() -> 0, new JobTransferLock(), () -> {}, Optional.of(scheduler));
     }
 
     public Optional<ParallelCalls.Scheduler> scheduler() {

@@ -21,12 +21,12 @@ final class BackupClaimFence implements RestoreFence {
     private final BackupRestoreOrder order;
     private final BackupClaims claims;
     private final TaskQueue queue;
-    private final TaskControl control;
+    private final TaskJobControl control;
     private final TaskId job;
 
     private Optional<RestorePlan> awaited = Optional.empty();
 
-    BackupClaimFence(JobServices services, TaskControl control) {
+    BackupClaimFence(JobServices services, TaskJobControl control) {
         this.order = services.order();
         this.claims = new BackupClaims(services.restore().plans());
         this.queue = services.queue();

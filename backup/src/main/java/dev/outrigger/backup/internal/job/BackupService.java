@@ -14,8 +14,8 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelStep;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.ParallelRequest;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -157,10 +157,10 @@ public final class BackupService {
             throws IOException, RejectedRequestException {
         StoredManifests manifests = repository.manifests();
         // One round of requests shows that an id is new, as most are. Only the job's lock reserves the id.
-        ParallelStep<BackupId> latest = new ParallelStep<>(() -> manifests.latest(clientId));
-        ParallelStep<Boolean> isLocked =
-                new ParallelStep<>(() -> repository.locks().isLocked(clientId));
-        ParallelStep<Boolean> isDecided = new ParallelStep<>(
+        ParallelRequest<BackupId> latest = new ParallelRequest<>(() -> manifests.latest(clientId));
+        ParallelRequest<Boolean> isLocked =
+                new ParallelRequest<>(() -> repository.locks().isLocked(clientId));
+        ParallelRequest<Boolean> isDecided = new ParallelRequest<>(
                 () -> repository.stat(new BackupNames(clientId).manifest()).isPresent());
         repository.requests().all(latest, isLocked, isDecided);
         BackupId last = latest.get();
@@ -176,7 +176,7 @@ public final class BackupService {
                     throw conflict(
                             clientId,
                             "is being written, or was left unfinished. Choose another id. If the node that wrote it is gone, "
-                                    + Repositories.withLocation(delete, location) + " frees the id.");
+                                    + RepositoryFactory.withLocation(delete, location) + " frees the id.");
                 }
                 return last;
             }

@@ -48,7 +48,7 @@ public final class BackupTask extends JobAttempt {
      */
     public BackupTask(
             JobServices services,
-            TaskControl control,
+            TaskJobControl control,
             TableWriter writer,
             WaitingBackupSnapshots waiting,
             StoredBackupService storedBackups,

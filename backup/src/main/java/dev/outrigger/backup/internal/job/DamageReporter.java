@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.log.Log;
@@ -25,13 +25,13 @@ public final class DamageReporter implements DamageListener {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final BackupContext context;
-    private final Repositories repositories;
+    private final RepositoryFactory repositories;
     private final BackupMetrics metrics;
 
     /** One lock for each location, because a lock is held during requests to the store. */
     private final Map<Location, Object> locks = new ConcurrentHashMap<>();
 
-    public DamageReporter(BackupContext context, Repositories repositories, BackupMetrics metrics) {
+    public DamageReporter(BackupContext context, RepositoryFactory repositories, BackupMetrics metrics) {
         this.context = context;
         this.repositories = repositories;
         this.metrics = metrics;

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.restore.TableExistenceUnknownException;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
@@ -31,11 +31,11 @@ public abstract class JobAttempt {
     private static final int MAX_TABLE_ERROR_CHARS = 850;
 
     protected final JobServices services;
-    protected final TaskControl control;
+    protected final TaskJobControl control;
 
     private boolean isLast = true;
 
-    protected JobAttempt(JobServices services, TaskControl control) {
+    protected JobAttempt(JobServices services, TaskJobControl control) {
         this.services = services;
         this.control = control;
     }
@@ -141,7 +141,9 @@ public abstract class JobAttempt {
 
     /** Returns the error of a job whose host, store or disk failed. Clients may read it. */
     static String describe(IOException failure) {
-        return hasMessageForClients(failure) ? String.valueOf(failure.getMessage()) : Repositories.describe(failure);
+        return hasMessageForClients(failure)
+                ? String.valueOf(failure.getMessage())
+                : RepositoryFactory.describe(failure);
     }
 
     /**

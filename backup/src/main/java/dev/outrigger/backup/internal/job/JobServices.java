@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.operation.replacement.EmptiedDataDetector;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 public record JobServices(
         BackupContext backup,
         RestoreContext restore,
-        Repositories repositories,
+        RepositoryFactory repositories,
         TaskQueue queue,
         ConfiguredPolicies policies,
         BackupMetrics metrics,
@@ -46,8 +46,8 @@ public record JobServices(
         return new RestorePlans(restore.plans());
     }
 
-    public RestoreSourceProtection protection() {
-        return new RestoreSourceProtection(backup, repositories, replacement);
+    public SourceBackupProtection protection() {
+        return new SourceBackupProtection(backup, repositories, replacement);
     }
 
     /** Records the follow-up of an ended job. Its failure does not change the result of that job; the next start repeats the follow-up. */

@@ -44,7 +44,7 @@ public abstract class RestoreTask extends JobAttempt {
     /** The result that this attempt has saved. {@code control.task()} lacks it, because that is the task as of the start of the attempt. */
     private Optional<RestoreResult> recorded = Optional.empty();
 
-    protected RestoreTask(JobServices services, TaskControl control) {
+    protected RestoreTask(JobServices services, TaskJobControl control) {
         super(services, control);
         this.restore = new RestoreId(control.task().payload());
         this.plans = services.plans();

@@ -54,7 +54,7 @@ public record SavedAttemptData(boolean isConflict, TaskResult result, List<Strin
     }
 
     /** Removes the data of an earlier attempt. */
-    static void clear(TaskControl control) {
+    static void clear(TaskJobControl control) {
         if (!of(control.task()).equals(NONE)) {
             control.save("{}");
         }

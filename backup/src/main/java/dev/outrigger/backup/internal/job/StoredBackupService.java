@@ -23,7 +23,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.TestRestoreSpaceCheck;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
@@ -131,7 +131,7 @@ public final class StoredBackupService {
             BackupMarker found = named.orElseThrow(() -> new RejectedRequestException(
                     Reason.NOT_FOUND,
                     "No restore with the id '" + restore + "' uses backup '" + id.clientId() + "'. "
-                            + Repositories.withLocation(
+                            + RepositoryFactory.withLocation(
                                     services.backup().request("GET", "/backups/" + id.clientId()), location)
                             + " lists those that do."));
             if (found.jobId()

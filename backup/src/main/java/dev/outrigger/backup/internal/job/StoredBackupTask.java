@@ -16,7 +16,7 @@ abstract class StoredBackupTask extends JobAttempt {
     final LocationSummary summary;
 
     StoredBackupTask(JobServices services, TaskContext task) {
-        super(services, new TaskControl(task, TaskControl.Listener.NONE));
+        super(services, new TaskJobControl(task, TaskJobControl.Listener.NONE));
         this.request = StoredBackupTaskPayload.decode(task.task().payload());
         this.context = services.backup();
         this.summary = services.metrics().at(request.location());

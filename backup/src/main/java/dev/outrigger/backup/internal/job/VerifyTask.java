@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
-import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
 import dev.outrigger.backup.internal.operation.verify.VerifyAll;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
@@ -124,7 +124,7 @@ public final class VerifyTask extends StoredBackupTask {
         results.stream()
                 .filter(result -> result.outcome() == Outcome.DAMAGED)
                 .limit(MAX_WARNED)
-                .forEach(result -> warnings.add(ResultWriter.describeDamage(result, repository.location())));
+                .forEach(result -> warnings.add(VerificationRecorder.describeDamage(result, repository.location())));
         if (!warnings.isEmpty()) {
             json.strings("warnings", warnings);
         }

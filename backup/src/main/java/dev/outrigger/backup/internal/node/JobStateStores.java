@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.operation.restore.FilePlanStore;
-import dev.outrigger.backup.internal.operation.restore.MonitoredPlanStore;
+import dev.outrigger.backup.internal.operation.restore.UnreadablePlanTracker;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.log.LogQueue;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param toolRestores stores what the node has learned of restores by the backup tool
  */
 public record JobStateStores(
-        TaskStore tasks, MonitoredPlanStore plans, ReplacementStateFile replacement, ToolRestores toolRestores)
+        TaskStore tasks, UnreadablePlanTracker plans, ReplacementStateFile replacement, ToolRestores toolRestores)
         implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
@@ -56,7 +56,7 @@ public record JobStateStores(
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
             return new JobStateStores(
                     tasks,
-                    new MonitoredPlanStore(plans),
+                    new UnreadablePlanTracker(plans),
                     created.orElseGet(() -> ReplacementStateFile.open(state)),
                     ToolRestores.open(state));
         } catch (IOException | RuntimeException e) {

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.job.BackupClaim;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
@@ -26,7 +26,7 @@ final class LocalRestoreTask extends RestoreTask {
     private final SingleNodeRestore job;
 
     LocalRestoreTask(JobServices services, TaskContext task) {
-        super(services, new TaskControl(task, new Transfers(services)));
+        super(services, new TaskJobControl(task, new Transfers(services)));
         this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn);
         control.retryDuring(services.outages());
     }
@@ -76,7 +76,7 @@ final class LocalRestoreTask extends RestoreTask {
     }
 
     /** Shows the transfers in the metrics and the probes. */
-    private record Transfers(JobServices services) implements TaskControl.Listener {
+    private record Transfers(JobServices services) implements TaskJobControl.Listener {
 
         @Override
         public void transferred(long bytes) {

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node;
 import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -46,15 +46,15 @@ final class LocationAccessMonitor {
 
     private final Location location;
     private final boolean onlyRead;
-    private final Repositories repositories;
-    private final BackupWriteHistory history;
+    private final RepositoryFactory repositories;
+    private final WrittenLocations history;
     private final LongSupplier nanoTime;
     private final BackgroundCall<Optional<Finding>> call =
             new BackgroundCall<>("outrigger-backup-location", Optional.empty());
 
     // Guarded by this.
     private long changedAt;
-    private Optional<BackupWriteHistory.Write> knownWrite = Optional.empty();
+    private Optional<WrittenLocations.Write> knownWrite = Optional.empty();
     private boolean requestFailed;
 
     /** Whether a failed request was the reason for the latest test. */
@@ -76,8 +76,8 @@ final class LocationAccessMonitor {
     LocationAccessMonitor(
             Location location,
             boolean onlyRead,
-            Repositories repositories,
-            BackupWriteHistory history,
+            RepositoryFactory repositories,
+            WrittenLocations history,
             LongSupplier nanoTime) {
         this.location = location;
         this.onlyRead = onlyRead;
@@ -108,7 +108,7 @@ final class LocationAccessMonitor {
             return;
         }
         Optional<Finding> last = call.latest();
-        Optional<BackupWriteHistory.Write> write = history.latestWrite(location);
+        Optional<WrittenLocations.Write> write = history.latestWrite(location);
         boolean failed = last.flatMap(Finding::failure).isPresent();
         // A client may repeat a request that fails for a reason of its own, such as a forbidden prefix.
         boolean byRequest = requestFailed && !failed && (!afterRequest || hasLasted(INTERVAL_AFTER_FAILURE));
@@ -197,7 +197,7 @@ final class LocationAccessMonitor {
     private Diagnosis diagnose(Throwable failure) {
         if (!(failure instanceof StoreException store)) {
             return failure instanceof IOException io
-                    ? Repositories.diagnose(io)
+                    ? RepositoryFactory.diagnose(io)
                     : new Diagnosis("The test of the location has failed unexpectedly.", "").andLogHas("the error");
         }
         Diagnosis diagnosis = store.diagnosis();

@@ -43,7 +43,7 @@ public final class LocationCheck implements HealthCheck {
             Collection<Location> locations,
             Predicate<Location> onlyRead,
             JobServices services,
-            BackupWriteHistory history,
+            WrittenLocations history,
             BooleanSupplier started) {
         this.accessChecks = locations.stream()
                 .distinct()

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreReadinessGate;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
@@ -61,8 +61,8 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
     }
 
     @Override
-    public TaskControl.Listener backupTransfers() {
-        return TaskControl.Listener.ofBackups(services.metrics());
+    public TaskJobControl.Listener backupTransfers() {
+        return TaskJobControl.Listener.ofBackups(services.metrics());
     }
 
     @Override

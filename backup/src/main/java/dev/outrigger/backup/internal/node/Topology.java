@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
@@ -44,7 +44,7 @@ public interface Topology {
     TableWriter tableWriter();
 
     /** Returns the listener that counts the bytes that a backup job transfers. */
-    TaskControl.Listener backupTransfers();
+    TaskJobControl.Listener backupTransfers();
 
     TestRestoreTask.TestRestore testRestore();
 

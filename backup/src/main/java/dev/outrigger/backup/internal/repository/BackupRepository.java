@@ -321,7 +321,7 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Lists the files of this library whose names begin with one of several prefixes, which have few files each. */
     public void forEach(List<String> prefixes, Visitor visitor) throws IOException {
-        for (StoredObject object : new PrefixListing(store).list(prefixes)) {
+        for (StoredObject object : new MultiPrefixListing(store).list(prefixes)) {
             visit(object, visitor);
         }
     }

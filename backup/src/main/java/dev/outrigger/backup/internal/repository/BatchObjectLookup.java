@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /**
  * Finds length and version of many files with few requests. It jumps ahead in listings and may miss a file, so its callers ask again for
- * those. {@link PrefixListing} finds files whose names are unknown, and must miss none.
+ * those. {@link MultiPrefixListing} finds files whose names are unknown, and must miss none.
  */
 final class BatchObjectLookup {
 

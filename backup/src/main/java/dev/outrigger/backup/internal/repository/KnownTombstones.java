@@ -21,8 +21,8 @@ public final class KnownTombstones {
     private static final long DELETED = 0;
     private static final long ABORTED = 1;
 
-    private final VersionMap versions = new VersionMap();
-    private final Map<VersionMap.Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
+    private final ObjectVersionMap versions = new ObjectVersionMap();
+    private final Map<ObjectVersionMap.Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
     private final Duration patience;
 
     /** @param patience how long a thread waits for another thread's read of the same tombstone, which may hang */
@@ -30,14 +30,14 @@ public final class KnownTombstones {
         this.patience = patience;
     }
 
-    Optional<ManifestStatus> find(VersionMap.Key version) {
+    Optional<ManifestStatus> find(ObjectVersionMap.Key version) {
         OptionalLong known = versions.get(version);
         return known.isEmpty()
                 ? Optional.empty()
                 : Optional.of(known.getAsLong() == ABORTED ? ManifestStatus.ABORTED : ManifestStatus.DELETED);
     }
 
-    void add(VersionMap.Key version, ManifestStatus status) {
+    void add(ObjectVersionMap.Key version, ManifestStatus status) {
         versions.put(version, status == ManifestStatus.ABORTED ? ABORTED : DELETED);
     }
 
@@ -46,7 +46,7 @@ public final class KnownTombstones {
      *
      * @return what the caller must run after its read
      */
-    Runnable awaitTurn(VersionMap.Key version) throws IOException {
+    Runnable awaitTurn(ObjectVersionMap.Key version) throws IOException {
         CountDownLatch own = new CountDownLatch(1);
         CountDownLatch other = beingRead.putIfAbsent(version, own);
         try {

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.store.Location;
@@ -88,8 +88,8 @@ public final class ManifestBatchReader {
         return entry.object().map(this::version).flatMap(tombstones::find).isPresent();
     }
 
-    private VersionMap.Key version(StoredObject object) {
-        return VersionMap.Key.of(location.toString(), object);
+    private ObjectVersionMap.Key version(StoredObject object) {
+        return ObjectVersionMap.Key.of(location.toString(), object);
     }
 
     /** Runs work that reads one manifest and does not keep it, for each item. Returns the answers in the order of the items. */
@@ -164,13 +164,13 @@ public final class ManifestBatchReader {
             return manifests.read(entry.id());
         }
         StoredObject listed = entry.object().get();
-        VersionMap.Key version = version(listed);
+        ObjectVersionMap.Key version = version(listed);
         Runnable done = listed.bytes() <= TOMBSTONE_BYTES ? tombstones.awaitTurn(version) : () -> {};
         try {
             Optional<ManifestStatus> known = tombstones.find(version);
             return known.isPresent()
                     ? Optional.of(Manifest.tombstone(
-                            entry.id(), Instant.EPOCH, new Product("unknown", ""), "unknown", known.get()))
+                            entry.id(), Instant.EPOCH, new HostProduct("unknown", ""), "unknown", known.get()))
                     : readAndRemember(entry.id(), listed);
         } finally {
             done.run();

@@ -49,7 +49,7 @@ public final class RecordFiles {
 
     /** Lists the manifests, locks and records of some backups. Files of backups whose ids begin alike may be among them. */
     public List<RepositoryFileName> filesOf(Set<BackupId> ids) throws IOException {
-        return new PrefixListing(store)
+        return new MultiPrefixListing(store)
                 .list(ids.stream().map(BackupNames::recordPrefix).toList()).stream()
                         .flatMap(object -> RepositoryFileName.parse(object.name()).stream())
                         .toList();

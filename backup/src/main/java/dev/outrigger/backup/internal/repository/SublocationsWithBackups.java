@@ -37,7 +37,7 @@ public record SublocationsWithBackups(List<Location> locations, boolean complete
      * @param hasTime asked before each directory or prefix
      */
     public static SublocationsWithBackups search(
-            Repositories.StoreOpener stores, Location start, BooleanSupplier hasTime) throws IOException {
+            RepositoryFactory.StoreOpener stores, Location start, BooleanSupplier hasTime) throws IOException {
         List<Location> found = new ArrayList<>();
         Deque<Location> waiting = new ArrayDeque<>(List.of(start));
         boolean complete = true;

@@ -49,7 +49,10 @@ final class WaitTrackingStore extends ReadForwardingStore {
      * @param changed called after each try to change a file of the location itself, since a failed one can take effect too
      */
     static ObjectStore open(
-            Repositories.StoreOpener opener, Location location, int maxParallelRequests, Consumer<ObjectName> changed)
+            RepositoryFactory.StoreOpener opener,
+            Location location,
+            int maxParallelRequests,
+            Consumer<ObjectName> changed)
             throws IOException {
         StoreWaitTracker watch = StoreWaitTracker.current();
         ObjectStore store = watch.call(() -> opener.open(location));

@@ -186,7 +186,7 @@ public final class DirectoryStore implements ReportingStore {
         }
         try {
             return Optional.of(
-                    new ResumableFile(openAt(name, file, 0), position -> reopen(name, version.get(), position)));
+                    new ReopenableFileReader(openAt(name, file, 0), position -> reopen(name, version.get(), position)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }

@@ -93,7 +93,7 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered)
 
     /** Reads the metadata of an object, if it exists. */
     Optional<HeadObjectResponse> head(ObjectName name) throws IOException {
-        return new S3Lookup(this, name).head();
+        return new S3ObjectLookup(this, name).head();
     }
 
     /** Returns an ETag without its quotes, which only some stores add. Empty if a response has none, or an empty one. */

@@ -62,7 +62,7 @@ public final class S3Connection implements AutoCloseable {
         });
         AwsProfile profile = AwsProfile.load();
         S3Endpoint endpoint = S3Endpoint.resolve(settings, environment, profile, http);
-        FailedHost failedHost = new FailedHost(settings, proxies, profile);
+        FailedHostInterceptor failedHost = new FailedHostInterceptor(settings, proxies, profile);
         this.credentials = CredentialSource.of(
                 settings,
                 environment,
@@ -71,7 +71,7 @@ public final class S3Connection implements AutoCloseable {
                 endpoint.region(),
                 configuration(profile, failedHost).build());
         this.name = endpoint.url()
-                .map(url -> "the store at " + FailedHost.nameOf(url))
+                .map(url -> "the store at " + FailedHostInterceptor.nameOf(url))
                 .orElse("Amazon S3");
         this.client = newClient(endpoint, profile, failedHost);
     }
@@ -97,7 +97,7 @@ public final class S3Connection implements AutoCloseable {
         }
     }
 
-    private ClientOverrideConfiguration.Builder configuration(AwsProfile profile, FailedHost failedHost) {
+    private ClientOverrideConfiguration.Builder configuration(AwsProfile profile, FailedHostInterceptor failedHost) {
         return ClientOverrideConfiguration.builder()
                 .defaultProfileName(profile.name())
                 .scheduledExecutorService(timer)
@@ -113,7 +113,7 @@ public final class S3Connection implements AutoCloseable {
                         .build());
     }
 
-    private S3Client newClient(S3Endpoint endpoint, AwsProfile profile, FailedHost failedHost) {
+    private S3Client newClient(S3Endpoint endpoint, AwsProfile profile, FailedHostInterceptor failedHost) {
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(http)
                 .region(endpoint.region())

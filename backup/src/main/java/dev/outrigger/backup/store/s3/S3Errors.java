@@ -157,7 +157,7 @@ final class S3Errors {
         if (answer.isPresent() && e.isOfWebIdentity()) {
             return translate(answer.get(), S3Operation.ASSUME_ROLE, location);
         }
-        String request = FailedHost.routeOf(e)
+        String request = FailedHostInterceptor.routeOf(e)
                 .map(route -> ": the request to " + route + " has failed")
                 .orElse("");
         // STS, the machine's credential source and the host's secrets may all become available again.

@@ -69,8 +69,8 @@ public record S3Reasons(SdkException e, S3Operation operation, S3Location locati
         return "The proxy " + route().proxy().get() + (S3Errors.status(e) == 407 ? "" : " or the " + server) + answer;
     }
 
-    private FailedHost.Route route() {
-        return FailedHost.routeOf(e).orElse(FailedHost.Route.UNKNOWN);
+    private FailedHostInterceptor.Route route() {
+        return FailedHostInterceptor.routeOf(e).orElse(FailedHostInterceptor.Route.UNKNOWN);
     }
 
     private Diagnosis because(String clause, String remedy) {

@@ -131,7 +131,7 @@ public final class S3Store implements ReportingStore {
 
     @Override
     public Optional<ObjectStatus> status(ObjectName name) throws IOException {
-        S3Lookup lookup = new S3Lookup(bucket, name);
+        S3ObjectLookup lookup = new S3ObjectLookup(bucket, name);
         Optional<HeadObjectResponse> head = lookup.head();
         return head.isEmpty()
                 ? Optional.empty()
@@ -176,7 +176,7 @@ public final class S3Store implements ReportingStore {
             return Optional.empty();
         }
         try {
-            return Optional.of(S3Content.open(bucket, known.get()));
+            return Optional.of(S3ObjectReader.open(bucket, known.get()));
         } catch (SdkException e) {
             if (S3Errors.isNotFound(e)) {
                 return Optional.empty();
@@ -191,7 +191,7 @@ public final class S3Store implements ReportingStore {
     @Override
     public Optional<InputStream> readExpecting(ObjectName name, long bytes) throws IOException {
         try {
-            Optional<InputStream> content = S3Content.openIfLengthIs(bucket, name, bytes);
+            Optional<InputStream> content = S3ObjectReader.openIfLengthIs(bucket, name, bytes);
             if (content.isPresent()) {
                 return content;
             }
@@ -226,12 +226,12 @@ public final class S3Store implements ReportingStore {
 
     @Override
     public void forEachArchivable(String prefix, Visitor visitor) throws IOException {
-        forEachOfClass(prefix, S3Lookup::isArchivable, visitor);
+        forEachOfClass(prefix, S3ObjectLookup::isArchivable, visitor);
     }
 
     @Override
     public void forEachReadable(String prefix, Visitor visitor) throws IOException {
-        forEachOfClass(prefix, Predicate.not(S3Lookup::isArchivable), visitor);
+        forEachOfClass(prefix, Predicate.not(S3ObjectLookup::isArchivable), visitor);
     }
 
     private void forEachOfClass(String prefix, Predicate<String> storageClass, Visitor visitor) throws IOException {

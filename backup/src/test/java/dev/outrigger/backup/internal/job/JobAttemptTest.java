@@ -28,7 +28,7 @@ class JobAttemptTest {
                 .addType(
                         "job",
                         TaskOptions.defaults().withCleanupOnCancel(),
-                        context -> new JobAttempt(null, new TaskControl(context, TaskControl.Listener.NONE)) {
+                        context -> new JobAttempt(null, new TaskJobControl(context, TaskJobControl.Listener.NONE)) {
                             @Override
                             protected TaskResult attempt() throws IOException {
                                 action.accept(control.task());

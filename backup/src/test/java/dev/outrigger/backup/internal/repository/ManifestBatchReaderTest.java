@@ -62,7 +62,8 @@ class ManifestBatchReaderTest {
     @Test
     void aReadThatHangsDoesNotStopAnother() throws Exception {
         delete();
-        known.awaitTurn(VersionMap.Key.of(TestLocation.LOCATION, list().object().orElseThrow()));
+        known.awaitTurn(
+                ObjectVersionMap.Key.of(TestLocation.LOCATION, list().object().orElseThrow()));
 
         assertThat(manifests.read(list()).map(Manifest::status)).contains(ManifestStatus.DELETED);
     }

@@ -33,7 +33,7 @@ final class AlternativeBackups {
     private final Map<SeriesId, Boolean> damagedSeries = new HashMap<>();
 
     /** A backup that is offered, with the reason against it if there is one. */
-    private record Candidate(PastBackup backup, Optional<String> doubt) {
+    private record Candidate(WriterHistoryEntry backup, Optional<String> doubt) {
 
         BackupContents content() {
             return backup.content().orElseThrow();
@@ -57,10 +57,10 @@ final class AlternativeBackups {
             OpenLocation at, WriterHistory history, RestoreObjections objections, Optional<BackupId> excluded)
             throws IOException {
         AlternativeBackups candidates = new AlternativeBackups(at, history, objections);
-        List<PastBackup> all = history.backups();
-        int failed =
-                excluded.map(all.stream().map(PastBackup::id).toList()::indexOf).orElse(-1);
-        for (PastBackup older : all.subList(failed + 1, all.size())) {
+        List<WriterHistoryEntry> all = history.backups();
+        int failed = excluded.map(all.stream().map(WriterHistoryEntry::id).toList()::indexOf)
+                .orElse(-1);
+        for (WriterHistoryEntry older : all.subList(failed + 1, all.size())) {
             candidates.consider(older, false);
         }
         for (int newer = 0; newer < failed && candidates.best().isEmpty(); newer++) {
@@ -95,7 +95,7 @@ final class AlternativeBackups {
                         .field("doubt", candidate.doubt().orElse(null))));
     }
 
-    private void consider(PastBackup backup, boolean verifies) throws IOException {
+    private void consider(WriterHistoryEntry backup, boolean verifies) throws IOException {
         if (backup.refusal().isEmpty() && (found.size() < NEWEST || best().isEmpty())) {
             Optional<String> doubt = doubt(backup);
             if (doubt.isEmpty()) {
@@ -107,7 +107,7 @@ final class AlternativeBackups {
         }
     }
 
-    private Optional<String> doubt(PastBackup backup) throws IOException {
+    private Optional<String> doubt(WriterHistoryEntry backup) throws IOException {
         Optional<RestoreObjections.Objection> objection = objections.to(backup);
         if (objection.isPresent()) {
             return objection.map(RestoreObjections.Objection::label);
@@ -122,7 +122,7 @@ final class AlternativeBackups {
                 : Optional.empty();
     }
 
-    private Optional<String> findDamage(PastBackup backup, boolean verifies) throws IOException {
+    private Optional<String> findDamage(WriterHistoryEntry backup, boolean verifies) throws IOException {
         boolean mayShare = backup.content()
                 .flatMap(BackupContents::series)
                 .filter(at.damage()::isIn)

@@ -2,7 +2,7 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
 import dev.outrigger.backup.spi.TableName;
@@ -78,7 +78,7 @@ final class DisplayFormats {
         json.field("backup_id", backup.id().clientId())
                 .field("timestamp", backup.timestamp().orElse(null))
                 .field("writer", writer(backup).orElse(null))
-                .field("product", backup.product().map(Product::name).orElse(null))
+                .field("product", backup.product().map(HostProduct::name).orElse(null))
                 .strings(
                         "tables", backup.tables().stream().map(TableName::value).toList());
         backup.writeSizes(json);

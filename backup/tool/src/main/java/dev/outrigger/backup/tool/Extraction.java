@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.host.DirectoryMetadata;
-import dev.outrigger.backup.internal.host.StagedTableFinisher;
+import dev.outrigger.backup.internal.host.StagedTableAttributes;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.internal.operation.verify.PartReceiver;
 import dev.outrigger.backup.internal.repository.DamagedFile;
@@ -217,7 +217,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
         if (description == null) {
             return false;
         }
-        long refused = StagedTableFinisher.complete(description, shard);
+        long refused = StagedTableAttributes.complete(description, shard);
         if (refused > 0) {
             output.note("The file system refuses to set the modes of " + DisplayFormats.count(refused, "file")
                     + " of table " + table.name()

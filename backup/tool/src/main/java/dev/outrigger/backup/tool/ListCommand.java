@@ -1,7 +1,7 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
@@ -131,7 +131,7 @@ final class ListCommand extends LocationCommand {
     private static void printTable(Output output, List<Row> rows) {
         boolean severalProducts = rows.stream()
                         .flatMap(row -> row.backup().product().stream())
-                        .map(Product::name)
+                        .map(HostProduct::name)
                         .distinct()
                         .count()
                 > 1;
@@ -180,7 +180,7 @@ final class ListCommand extends LocationCommand {
                 backup.id().clientId(),
                 backup.timestamp().map(DisplayFormats::time).orElse(DisplayFormats.NONE),
                 DisplayFormats.writer(backup).orElse(DisplayFormats.NONE),
-                backup.product().map(Product::name).orElse(DisplayFormats.NONE),
+                backup.product().map(HostProduct::name).orElse(DisplayFormats.NONE),
                 row.error().isPresent() ? DisplayFormats.NONE : DisplayFormats.names(backup.tables(), MAX_TABLES),
                 backup.sizeBytes().map(DisplayFormats::size).orElse(DisplayFormats.NONE),
                 backup.increment()

@@ -50,17 +50,18 @@ final class PartReader {
     /** Reads several shards at once, with a progress bar on a terminal. */
     void inParallel(PartReceiver receiver, Invocation invocation) throws IOException {
         long fitting = Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_SHARD;
-        try (Progress progress = new Progress(Optional.of(invocation.err()).filter(any -> invocation.terminal()))) {
+        try (TerminalProgress progress =
+                new TerminalProgress(Optional.of(invocation.err()).filter(any -> invocation.terminal()))) {
             read(receiver, progress, (int) Math.max(1, Math.min(MAX_PARALLEL_SHARDS, fitting)));
         }
     }
 
     /** Reads one part after the other, for a receiver that prints. */
     void inOrder(PartReceiver receiver) throws IOException {
-        read(receiver, new Progress(Optional.empty()), 0);
+        read(receiver, new TerminalProgress(Optional.empty()), 0);
     }
 
-    private void read(PartReceiver receiver, Progress progress, int parallelShards) throws IOException {
+    private void read(PartReceiver receiver, TerminalProgress progress, int parallelShards) throws IOException {
         // Metadata is not compressed, and a restore reads it before it has a directory.
         if (parts.stream().anyMatch(part -> part.shard().isPresent())) {
             loadZstd(Path.of(System.getProperty("java.io.tmpdir")));

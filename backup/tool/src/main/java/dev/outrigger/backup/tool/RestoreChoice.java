@@ -150,7 +150,7 @@ final class RestoreChoice {
             acceptNoBackup(writer);
             return Optional.empty();
         }
-        PastBackup newest = history.backups().get(0);
+        WriterHistoryEntry newest = history.backups().get(0);
         RestoreObjections objections = RestoreObjections.read(at, history);
         Optional<RestoreObjections.Objection> objection = objections.to(newest);
         if (objection.isPresent()) {

@@ -42,7 +42,7 @@ final class RestoreObjections {
     }
 
     /** Returns the most serious objection to a backup, if there is any. */
-    Optional<Objection> to(PastBackup backup) throws IOException {
+    Optional<Objection> to(WriterHistoryEntry backup) throws IOException {
         if (backup.refusal().isPresent()) {
             return Optional.of(unusable(backup, backup.refusal().get()));
         }
@@ -56,13 +56,14 @@ final class RestoreObjections {
                 .or(() -> lackingTables(backup, content));
     }
 
-    private Objection unusable(PastBackup backup, BadManifestException refusal) throws IOException {
+    private Objection unusable(WriterHistoryEntry backup, BadManifestException refusal) throws IOException {
         ToolException failure = at.refusal(backup.id(), refusal);
-        String doubt = backup.sequence() == PastBackup.UNKNOWN ? " No index has it, so it may be the newest." : "";
+        String doubt =
+                backup.sequence() == WriterHistoryEntry.UNKNOWN ? " No index has it, so it may be the newest." : "";
         return new Objection(failure.code(), "unusable manifest", failure.getMessage() + doubt);
     }
 
-    private Optional<Objection> interim(PastBackup backup) {
+    private Optional<Objection> interim(WriterHistoryEntry backup) {
         if (doubt(backup) != Doubt.NEW_DATA) {
             return Optional.empty();
         }
@@ -77,7 +78,7 @@ final class RestoreObjections {
                         + backup.id().clientId()));
     }
 
-    private Doubt doubt(PastBackup backup) {
+    private Doubt doubt(WriterHistoryEntry backup) {
         return losses.doubt(
                 backup.sequence(),
                 backup.stamp(),
@@ -85,7 +86,7 @@ final class RestoreObjections {
     }
 
     /** Objects if two nodes have used the writer's name. If the newest backup shows that, any older one could come from the wrong node too. */
-    private Optional<Objection> ofTwoNodes(PastBackup backup) {
+    private Optional<Objection> ofTwoNodes(WriterHistoryEntry backup) {
         if (!showsTwoNodes(backup) && !showsTwoNodes(history.backups().get(0))) {
             return Optional.empty();
         }
@@ -98,18 +99,18 @@ final class RestoreObjections {
                                 + " as by a copy of the node or by an old snapshot of its volume. Find out which backup is the right one, and give its id"));
     }
 
-    private boolean showsTwoNodes(PastBackup backup) {
+    private boolean showsTwoNodes(WriterHistoryEntry backup) {
         return doubt(backup) == Doubt.OTHER_DATA || history.backups().stream().anyMatch(backup::isConcurrentWith);
     }
 
-    private Optional<Objection> damaged(PastBackup backup) {
+    private Optional<Objection> damaged(WriterHistoryEntry backup) {
         return history.listing().checks(backup.id()).isDamaged()
                 ? Optional.of(new Objection(
                         ExitCode.DAMAGED, "damaged", subject(backup) + " is damaged, as a node has found"))
                 : Optional.empty();
     }
 
-    private static Optional<Objection> partial(PastBackup backup) {
+    private static Optional<Objection> partial(WriterHistoryEntry backup) {
         return backup.failed().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Objection(
@@ -119,7 +120,7 @@ final class RestoreObjections {
     }
 
     /** Objects if times contradict sequence numbers, which restart at 1 if the index is lost. Backups that are both indexed are not compared. */
-    private Optional<Objection> outOfOrder(PastBackup backup, BackupContents content) {
+    private Optional<Objection> outOfOrder(WriterHistoryEntry backup, BackupContents content) {
         return before(backup).stream()
                 .filter(other -> !other.isIndexed() || !backup.isIndexed())
                 .filter(other -> other.time().filter(content.time()::isBefore).isPresent())
@@ -135,12 +136,12 @@ final class RestoreObjections {
      * Objects if a backup lacks tables of earlier ones. Looks back as far as the last backup of all tables. Otherwise two backups of the same few
      * tables in a row would hide that the others are missing.
      */
-    private Optional<Objection> lackingTables(PastBackup backup, BackupContents content) {
+    private Optional<Objection> lackingTables(WriterHistoryEntry backup, BackupContents content) {
         if (content.isOfAllTables()) {
             return Optional.empty();
         }
         LastKnownTables needed = new LastKnownTables(dropped);
-        for (PastBackup earlier : before(backup)) {
+        for (WriterHistoryEntry earlier : before(backup)) {
             if (earlier.content().isEmpty() || doubt(earlier) == Doubt.NEW_DATA) {
                 continue;
             }
@@ -160,16 +161,16 @@ final class RestoreObjections {
         return Optional.empty();
     }
 
-    private List<PastBackup> before(PastBackup backup) {
-        List<PastBackup> all = history.backups();
+    private List<WriterHistoryEntry> before(WriterHistoryEntry backup) {
+        List<WriterHistoryEntry> all = history.backups();
         return all.subList(all.indexOf(backup) + 1, all.size());
     }
 
-    private static String subject(PastBackup backup) {
+    private static String subject(WriterHistoryEntry backup) {
         return "Backup " + backup.id().clientId();
     }
 
-    private static String name(PastBackup backup) {
+    private static String name(WriterHistoryEntry backup) {
         return "backup " + backup.id().clientId();
     }
 

@@ -167,7 +167,7 @@ final class RestoreRun {
                 superseded.map(UnfinishedRestore::hasChangedTables).orElse(hadRecord));
         RestoreSteps restoreSteps = new RestoreSteps(record, tables, steps);
         try {
-            Map<TableName, TableDescription> descriptions = DirectoryBackupCheck.describe(at, backup, output);
+            Map<TableName, TableDescription> descriptions = DirectoryTablesOriginCheck.describe(at, backup, output);
             node.requireRestorable(record.restore().tables());
             lockUnchanged(hadRecord);
             restoreSteps.begin();
@@ -284,7 +284,7 @@ final class RestoreRun {
                                 + " is no longer the backup with which the restore began. Restore another backup.");
             }
             at.requireIdentity(backup);
-            restoreSteps.stage(at, backup, DirectoryBackupCheck.describe(at, backup, output), output, invocation);
+            restoreSteps.stage(at, backup, DirectoryTablesOriginCheck.describe(at, backup, output), output, invocation);
         } catch (ToolException e) {
             if (e.code() != ExitCode.DAMAGED && e.code() != ExitCode.NOT_FOUND) {
                 throw e;

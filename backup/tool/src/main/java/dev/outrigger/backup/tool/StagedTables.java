@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.directory.StagingDirectory;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
-import dev.outrigger.backup.internal.host.StagedTableFinisher;
+import dev.outrigger.backup.internal.host.StagedTableAttributes;
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
@@ -123,7 +123,7 @@ final class StagedTables {
     private void complete(TableName table, TableDescription description, Output output) throws IOException {
         Path directory = directory(table);
         steps.accept("complete " + table);
-        long refused = StagedTableFinisher.complete(description, directory, Optional.of(tables.directory(table)));
+        long refused = StagedTableAttributes.complete(description, directory, Optional.of(tables.directory(table)));
         if (refused > 0) {
             output.note("The file system refuses to set the modes of " + DisplayFormats.count(refused, "file")
                     + " of table " + table + ". Check who may read them.");

@@ -90,7 +90,7 @@ final class TargetDataDirectory implements AutoCloseable {
             reserve(file);
         }
         if (!isOneTable) {
-            NodeFiles.reserve(directory, tables);
+            NonTableDirectories.reserve(directory, tables);
         }
     }
 

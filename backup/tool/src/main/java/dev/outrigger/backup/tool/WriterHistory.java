@@ -41,7 +41,7 @@ final class WriterHistory {
     /** Interns the lists of tables. Otherwise a thousand backups of a thousand tables would hold a million names. */
     private final Map<List<TableName>, List<TableName>> tableLists = new ConcurrentHashMap<>();
 
-    private List<PastBackup> backups = List.of();
+    private List<WriterHistoryEntry> backups = List.of();
 
     private WriterHistory(
             BackupRepository repository, StoredManifests unchecked, WriterName writer, WriterListing listing) {
@@ -68,12 +68,12 @@ final class WriterHistory {
     }
 
     /** Returns the backups, the newest first. */
-    List<PastBackup> backups() {
+    List<WriterHistoryEntry> backups() {
         return backups;
     }
 
     /** Describes the later index entries that have no backup, such as unfinished or deleted ones, the newest first. */
-    List<String> gapsAfter(PastBackup backup) {
+    List<String> gapsAfter(WriterHistoryEntry backup) {
         return List.copyOf(
                 gaps.tailMap(backup.sequence(), false).descendingMap().values());
     }
@@ -84,16 +84,16 @@ final class WriterHistory {
         long fitting = Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MANIFEST_BYTE / listing.largestManifestBytes();
         backups = repository.requests().atMost(fitting).map(ids, this::readBackup).stream()
                 .flatMap(Optional::stream)
-                .sorted(PastBackup.NEWEST_FIRST)
+                .sorted(WriterHistoryEntry.NEWEST_FIRST)
                 .toList();
     }
 
-    private Optional<PastBackup> readBackup(BackupId id) throws IOException {
+    private Optional<WriterHistoryEntry> readBackup(BackupId id) throws IOException {
         Long sequence = listing.index().get(id);
         return sequence == null ? readUnindexed(id) : readIndexed(id, sequence);
     }
 
-    private Optional<PastBackup> readIndexed(BackupId id, long sequence) throws IOException {
+    private Optional<WriterHistoryEntry> readIndexed(BackupId id, long sequence) throws IOException {
         StoredManifests manifests = repository.manifests();
         StoredManifests.WithLock stored;
         try {
@@ -106,13 +106,13 @@ final class WriterHistory {
             return Optional.of(unchecked
                     .readableBackup(id)
                     .map(found -> backup(found, sequence, true, Optional.of(e)))
-                    .orElseGet(() -> PastBackup.unreadable(id, sequence, true, e)));
+                    .orElseGet(() -> WriterHistoryEntry.unreadable(id, sequence, true, e)));
         }
         if (stored.isAbsent()) {
             // The manifest is lost: a lock precedes the index entry, and stays until there is a manifest or tombstone.
             BadManifestException missing = new BadManifestException("The manifest " + new BackupNames(id).manifest()
                     + " of backup " + id.clientId() + " is missing. " + BadManifestException.Kind.MALFORMED.remedy());
-            return Optional.of(PastBackup.unreadable(id, sequence, true, missing));
+            return Optional.of(WriterHistoryEntry.unreadable(id, sequence, true, missing));
         }
         Optional<Manifest> manifest = stored.manifest();
         if (manifest.filter(found -> found.status().isBackup()).isEmpty()) {
@@ -125,7 +125,7 @@ final class WriterHistory {
         return own(manifest.get(), true, Optional.empty());
     }
 
-    private Optional<PastBackup> readUnindexed(BackupId id) throws IOException {
+    private Optional<WriterHistoryEntry> readUnindexed(BackupId id) throws IOException {
         try {
             return repository
                     .manifests()
@@ -137,13 +137,14 @@ final class WriterHistory {
             } catch (BadManifestException e) {
                 // An unreadable manifest without data files counts as a tombstone.
                 return listing.hasData(id)
-                        ? Optional.of(PastBackup.unreadable(id, PastBackup.UNKNOWN, false, refusal))
+                        ? Optional.of(WriterHistoryEntry.unreadable(id, WriterHistoryEntry.UNKNOWN, false, refusal))
                         : Optional.empty();
             }
         }
     }
 
-    private Optional<PastBackup> own(Manifest manifest, boolean isIndexed, Optional<BadManifestException> refusal) {
+    private Optional<WriterHistoryEntry> own(
+            Manifest manifest, boolean isIndexed, Optional<BadManifestException> refusal) {
         return manifest.origin()
                 .filter(origin ->
                         manifest.status().isBackup() && origin.writer().equals(writer))
@@ -151,12 +152,12 @@ final class WriterHistory {
                 .map(sequence -> backup(manifest, sequence, isIndexed, refusal));
     }
 
-    private PastBackup backup(
+    private WriterHistoryEntry backup(
             Manifest manifest, long sequence, boolean isIndexed, Optional<BadManifestException> refusal) {
         BackupContents read = BackupContents.of(manifest);
         BackupContents contents = read.withTables(shared(read.tables()));
         List<TableName> failed = shared(manifest.tableNames(TableStatus.FAILED));
-        return new PastBackup(manifest.id(), sequence, isIndexed, Optional.of(contents), failed, refusal);
+        return new WriterHistoryEntry(manifest.id(), sequence, isIndexed, Optional.of(contents), failed, refusal);
     }
 
     private List<TableName> shared(List<TableName> tables) {

@@ -3,10 +3,10 @@ package dev.outrigger.backup.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
@@ -56,7 +56,7 @@ abstract class ChoiceTestBase extends ToolTestBase {
                 new BackupId(id),
                 time,
                 Optional.of(new BackupOrigin(new WriterName(backups.writer), sequence, rule)),
-                new Product(backups.product, "1.0"),
+                new HostProduct(backups.product, "1.0"),
                 "token",
                 isPartial ? ManifestStatus.PARTIAL : ManifestStatus.COMPLETED,
                 new StoreCapabilities(true, false),

@@ -10,12 +10,12 @@ import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
@@ -126,7 +126,7 @@ final class TestBackups {
                 new BackupId(id),
                 time,
                 Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty())),
-                new Product(product, "1.0"),
+                new HostProduct(product, "1.0"),
                 "token",
                 Stream.of(tables).anyMatch(table -> table.error().isPresent())
                         ? ManifestStatus.PARTIAL

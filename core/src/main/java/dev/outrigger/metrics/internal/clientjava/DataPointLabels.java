@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.clientjava;
 import dev.outrigger.metrics.internal.encoding.Utf8Buffer;
 import dev.outrigger.metrics.internal.model.LabelSet;
 import dev.outrigger.metrics.internal.model.ListLabels;
-import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.NameSyntax;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.util.ArrayList;
@@ -40,9 +40,9 @@ final class DataPointLabels implements LabelSet {
 
     /** Returns what the host wrote, unless Prometheus does not take that even as a UTF-8 name. */
     static String hostName(String written, String escaped) {
-        return Names.isLabel(written) || PrometheusNaming.isValidLabelName(written)
+        return NameSyntax.isLabel(written) || PrometheusNaming.isValidLabelName(written)
                 ? written
-                : Names.repairLabel(escaped);
+                : NameSyntax.repairLabel(escaped);
     }
 
     static void addAll(Labels labels, List<String> names, List<String> values) {
@@ -83,7 +83,7 @@ final class DataPointLabels implements LabelSet {
 
     @Override
     public String name(int index) {
-        return Names.repairLabel(labels.getPrometheusName(index));
+        return NameSyntax.repairLabel(labels.getPrometheusName(index));
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.outrigger.metrics.internal.clientjava;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleExtras;
 import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.SuffixSet;
@@ -33,7 +33,7 @@ final class DataPointReader extends SampleReader {
 
     private static final int PREFETCH_POINTS = 32;
 
-    private final DataPoints source;
+    private final DataPointSamples source;
     private final Object[] points;
     private final boolean created;
     private final DataPointLabels labels;
@@ -50,7 +50,7 @@ final class DataPointReader extends SampleReader {
 
     private FixedLabels[] numberLabels = {};
 
-    DataPointReader(DataPoints source, int suffixes, Consumer<Throwable> losses) {
+    DataPointReader(DataPointSamples source, int suffixes, Consumer<Throwable> losses) {
         super(suffixes, losses);
         this.source = source;
         this.points = source.points().toArray();
@@ -86,7 +86,7 @@ final class DataPointReader extends SampleReader {
         } else if (point instanceof UnknownDataPointSnapshot unknown) {
             sample(point, SampleSuffix.NONE, unknown.getValue(), null);
         } else {
-            sample(point, Metadata.suffixOf(source.family().type()), 1, null);
+            sample(point, FamilyMetadata.suffixOf(source.family().type()), 1, null);
         }
         if (created && point.hasCreatedTimestamp()) {
             sample(point, SampleSuffix.CREATED, point.getCreatedTimestampMillis() / 1000.0, null);
@@ -170,7 +170,7 @@ final class DataPointReader extends SampleReader {
     }
 
     private void states(StateSetDataPointSnapshot point) {
-        Metadata family = source.family();
+        FamilyMetadata family = source.family();
         String hostName = DataPointLabels.hostName(family.hostBase(), family.base());
         for (int i = 0; i < point.size(); i++) {
             Sample sample = sample(point, SampleSuffix.NONE, point.isTrue(i) ? 1 : 0, null);

@@ -5,8 +5,8 @@ import dev.outrigger.metrics.internal.collect.HostCall;
 import dev.outrigger.metrics.internal.collect.RegistryCalls;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FamilyResult;
-import dev.outrigger.metrics.internal.model.Metadata;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -54,7 +54,7 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
 
     @Override
     public Optional<HostCall<FamilyResult>> collectors() {
-        return registry instanceof ListingRegistry listing
+        return registry instanceof CollectorListingRegistry listing
                 ? Optional.of(HostCall.of("", "", () -> HostCall.Result.continuedBy(listing.calls(this::families))))
                 : Optional.empty();
     }
@@ -77,11 +77,12 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
             MetricMetadata given = snapshot.getMetadata();
             MetricType type = typeOf(snapshot);
             String help = Objects.requireNonNullElse(given.getHelp(), "");
-            Metadata metadata = Metadata.of(nameOf(given, type), type, help, Objects.toString(given.getUnit(), ""))
+            FamilyMetadata metadata = FamilyMetadata.of(
+                            nameOf(given, type), type, help, Objects.toString(given.getUnit(), ""))
                     .withHostName(given.getName());
             return new Family(
                     metadata,
-                    new DataPoints(
+                    new DataPointSamples(
                             metadata,
                             snapshot.getDataPoints(),
                             created,
@@ -102,7 +103,7 @@ public final class PrometheusFamilies implements RegistryCalls.Registry {
         try {
             // For a counter x_total_total, client_java has already removed one suffix. The other belongs to the name.
             String whole = metadata.getExpositionBasePrometheusName();
-            return Metadata.baseOf(whole, type).equals(name) ? whole : name;
+            return FamilyMetadata.baseOf(whole, type).equals(name) ? whole : name;
         } catch (NoSuchMethodError e) {
             return name; // A version that knows one name only.
         }

@@ -2,8 +2,8 @@ package dev.outrigger.metrics.internal.jmx;
 
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
@@ -16,11 +16,11 @@ final class ExporterScrapeMetrics {
 
     private static final double NANOS = 1e9;
 
-    private static final Metadata CACHED =
+    private static final FamilyMetadata CACHED =
             gauge("jmx_scrape_cached_beans", "MBeans for which the results of the rules are remembered.");
-    private static final Metadata DURATION =
+    private static final FamilyMetadata DURATION =
             gauge("jmx_scrape_duration_seconds", "Time in which this scrape has read the MBeans.");
-    private static final Metadata ERROR =
+    private static final FamilyMetadata ERROR =
             gauge("jmx_scrape_error", "1 if this scrape could not list the MBeans or ran out of time, otherwise 0.");
 
     private ExporterScrapeMetrics() {}
@@ -33,11 +33,11 @@ final class ExporterScrapeMetrics {
         return List.of(family(CACHED, cachedBeans), family(DURATION, nanos / NANOS), family(ERROR, failed ? 1 : 0));
     }
 
-    private static Metadata gauge(String name, String help) {
-        return Metadata.of(name, MetricType.GAUGE, help, "");
+    private static FamilyMetadata gauge(String name, String help) {
+        return FamilyMetadata.of(name, MetricType.GAUGE, help, "");
     }
 
-    private static Family family(Metadata metadata, double value) {
+    private static Family family(FamilyMetadata metadata, double value) {
         RecordedSamples samples = new RecordedSamples(MetricType.GAUGE, 1);
         samples.add(FixedLabels.NONE, value);
         return new Family(metadata, new Dispensable(samples), false);

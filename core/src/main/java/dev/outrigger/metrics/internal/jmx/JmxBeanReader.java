@@ -37,7 +37,7 @@ public final class JmxBeanReader {
     static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
 
     private final ObjectName name;
-    private final JmxNames names;
+    private final BeanMetricNames names;
     private final JmxSelection selection;
     private volatile Kind kind;
 
@@ -58,7 +58,7 @@ public final class JmxBeanReader {
     public JmxBeanReader(ObjectName name, JmxSelection selection) {
         this.selection = selection;
         this.name = name;
-        this.names = new JmxNames(name);
+        this.names = new BeanMetricNames(name);
         this.kind = new Kind(name.getDomain(), name.getKeyProperty("type"), null);
     }
 
@@ -105,7 +105,9 @@ public final class JmxBeanReader {
         }
         List<String> requested = names.withoutDomain(filter.names());
         return !requested.isEmpty()
-                && (returnsOthers || JmxNames.mayGive(attributes, requested) || scrapesLeft.getAndDecrement() <= 0);
+                && (returnsOthers
+                        || BeanMetricNames.mayGive(attributes, requested)
+                        || scrapesLeft.getAndDecrement() <= 0);
     }
 
     /** Returns the result for an MBean that gave no numbers at all. */

@@ -3,8 +3,8 @@ package dev.outrigger.metrics.internal.jmx;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FamilyResult;
-import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.UnservableException;
 import java.util.ArrayList;
@@ -22,9 +22,9 @@ public final class JmxFamilies {
     private final Map<String, Gathered> families = new HashMap<>();
     private final Map<String, FailedFamily> losses = new LinkedHashMap<>();
 
-    record Sample(JmxNames.Family family, JmxNames.Series series, double value) {}
+    record Sample(BeanMetricNames.Family family, BeanMetricNames.Series series, double value) {}
 
-    private record Gathered(String help, RecordedSamples samples, Set<JmxNames.Series> series) {}
+    private record Gathered(String help, RecordedSamples samples, Set<BeanMetricNames.Series> series) {}
 
     /** Adds the result of one MBean. If two samples have the same name and labels, only the first is served, with its help text. */
     public void add(JmxBeanReader.Numbers numbers) {
@@ -59,7 +59,7 @@ public final class JmxFamilies {
     public List<FamilyResult> toList() {
         List<FamilyResult> list = new ArrayList<>(families.size() + losses.size());
         new TreeMap<>(families).forEach((name, family) -> {
-            Metadata metadata = Metadata.of(name, MetricType.UNKNOWN, family.help, "");
+            FamilyMetadata metadata = FamilyMetadata.of(name, MetricType.UNKNOWN, family.help, "");
             list.add(new Family(metadata, family.samples, false));
         });
         list.addAll(losses.values());

@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.jmx;
 
+import dev.outrigger.metrics.internal.jmx.BeanMetricNames.Row;
 import dev.outrigger.metrics.internal.jmx.JmxFamilies.Sample;
-import dev.outrigger.metrics.internal.jmx.JmxNames.Row;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.UnservableException;
 import java.lang.reflect.Array;
@@ -42,7 +42,7 @@ final class JmxValues {
             Collection.class);
 
     private final ObjectName bean;
-    private final JmxNames names;
+    private final BeanMetricNames names;
     private final List<Sample> samples = new ArrayList<>();
     private final List<FailedFamily> losses = new ArrayList<>();
 
@@ -54,7 +54,7 @@ final class JmxValues {
     /** The first error that caused a value of the current attribute to be left out. */
     private @Nullable Throwable loss;
 
-    JmxValues(ObjectName bean, JmxNames names) {
+    JmxValues(ObjectName bean, BeanMetricNames names) {
         this.bean = bean;
         this.names = names;
     }
@@ -111,7 +111,7 @@ final class JmxValues {
     }
 
     private void addNumber(String path, Row row, double value) {
-        JmxNames.Family family = names.family(path); // Reserves the name for this attribute, even for NaN.
+        BeanMetricNames.Family family = names.family(path); // Reserves the name for this attribute, even for NaN.
         if (!Double.isNaN(value)) {
             samples.add(new Sample(family, row.series(), value));
         }
@@ -137,7 +137,8 @@ final class JmxValues {
             List<String> index = List.copyOf(table.getTabularType().getIndexNames());
             forEach(table.values(), (each, i) -> addRow(path, row, (CompositeData) each, index));
         } else if (value instanceof Map<?, ?> map) {
-            String values = JmxNames.below(path, "value"); // An MXBean uses the same name for this column of a map.
+            String values =
+                    BeanMetricNames.below(path, "value"); // An MXBean uses the same name for this column of a map.
             forEach(
                     map.entrySet(),
                     (each, i) -> add(values, names.row(row, KEY, List.of(text(each.getKey()))), each.getValue()));
@@ -155,7 +156,7 @@ final class JmxValues {
     private void addItems(String path, Row row, CompositeData composite, List<String> except) {
         forEach(composite.getCompositeType().keySet(), (key, i) -> {
             if (!except.contains(key)) {
-                add(JmxNames.below(path, key), row, composite.get(key));
+                add(BeanMetricNames.below(path, key), row, composite.get(key));
             }
         });
     }

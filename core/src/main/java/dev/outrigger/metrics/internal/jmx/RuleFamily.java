@@ -5,8 +5,8 @@ import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Layout;
 import dev.outrigger.metrics.internal.jmx.RuleBeanReader.Loss;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.Metadata;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
 import dev.outrigger.metrics.internal.model.SuffixSet;
@@ -33,7 +33,7 @@ final class RuleFamily {
             "Two values have the same series. Only the first is served. Give the rule labels that tell them apart.";
     private static final String RESERVED = "The name is that of a metric about the scrape. Give the rule another name.";
 
-    private final Metadata metadata;
+    private final FamilyMetadata metadata;
     private final String origin;
     private final boolean namesOf020;
     private final boolean reserved;
@@ -68,7 +68,7 @@ final class RuleFamily {
     RuleFamily(List<Member> found, boolean namesOf020) {
         Series first = found.get(0).series();
         MetricType type = namesOf020 ? typeIn020(first) : commonType(found);
-        this.metadata = Metadata.of(first.name(), type, first.help(), "");
+        this.metadata = FamilyMetadata.of(first.name(), type, first.help(), "");
         this.origin = first.rule().origin();
         this.namesOf020 = namesOf020;
         this.reserved = ExporterScrapeMetrics.has(first.name());
@@ -85,7 +85,7 @@ final class RuleFamily {
         }
     }
 
-    Metadata metadata() {
+    FamilyMetadata metadata() {
         return metadata;
     }
 
@@ -95,7 +95,7 @@ final class RuleFamily {
 
     /** Returns the name of the samples. */
     String sampleName() {
-        return metadata.nameOf(Metadata.suffixOf(metadata.type()));
+        return metadata.nameOf(FamilyMetadata.suffixOf(metadata.type()));
     }
 
     /** Returns why the sample of a member is not served, or null if it is. */
@@ -142,7 +142,7 @@ final class RuleFamily {
     /** Version 0.20 declares the counter {@code x_total} and then serves {@code x}, which has no type for a scraper. */
     private static MetricType typeIn020(Series first) {
         boolean renamed = first.type() == MetricType.COUNTER
-                && Metadata.baseOf(first.name(), MetricType.COUNTER).equals(first.name());
+                && FamilyMetadata.baseOf(first.name(), MetricType.COUNTER).equals(first.name());
         return renamed ? MetricType.UNKNOWN : first.type();
     }
 
@@ -157,7 +157,7 @@ final class RuleFamily {
     /** The samples of one scrape. */
     private final class Numbers implements Samples {
 
-        private final SampleSuffix suffix = Metadata.suffixOf(metadata.type());
+        private final SampleSuffix suffix = FamilyMetadata.suffixOf(metadata.type());
         private final FixedLabels[] served;
         private final double[] values;
         private int size;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fromRegistry whether it comes from a metrics library, which may allow more than the exposition formats do
  */
-public record Family(Metadata metadata, Samples content, boolean fromRegistry) implements FamilyResult {
+public record Family(FamilyMetadata metadata, Samples content, boolean fromRegistry) implements FamilyResult {
 
     /** Returns a new reader of all samples, which passes the errors of invalid ones to {@code losses}. */
     public SampleReader read(Consumer<Throwable> losses) {

@@ -36,7 +36,7 @@ public final class FixedLabels implements LabelSet {
     public static FixedLabels of(List<String> names, List<String> values) {
         ListLabels.requireSameSize(names, values);
         for (int i = 0; i < names.size(); i++) {
-            String name = Names.checkLabel(requireNonNull(names.get(i), "name"));
+            String name = NameSyntax.checkLabel(requireNonNull(names.get(i), "name"));
             requireNonNull(values.get(i), "value");
             if (names.indexOf(name) < i) {
                 throw new IllegalArgumentException("label name: '" + name + "' (expected: each name once)");
@@ -56,8 +56,8 @@ public final class FixedLabels implements LabelSet {
      *
      * @throws IllegalArgumentException if the series has a label of that name
      */
-    public static FixedLabels ofState(Metadata family, String hostName, LabelSet series, String state) {
-        String name = Names.repairLabel(family.base());
+    public static FixedLabels ofState(FamilyMetadata family, String hostName, LabelSet series, String state) {
+        String name = NameSyntax.repairLabel(family.base());
         for (int i = 0; i < series.size(); i++) {
             if (series.name(i).equals(name)) {
                 throw new IllegalArgumentException("labels: " + copyOf(series) + " (expected: without '" + name + "')");

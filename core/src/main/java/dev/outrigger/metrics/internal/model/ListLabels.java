@@ -84,7 +84,7 @@ public final class ListLabels implements LabelSet {
             given = names.toArray(new String[0]);
             prefixes = new byte[given.length][];
             for (int i = 0; i < given.length; i++) {
-                String name = Names.checkLabel(Names.repairLabel(given[i]));
+                String name = NameSyntax.checkLabel(NameSyntax.repairLabel(given[i]));
                 if (served.contains(name)) {
                     throw new IllegalArgumentException("label names: " + names + " (expected: each name once)");
                 }

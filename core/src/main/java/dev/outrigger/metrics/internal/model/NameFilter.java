@@ -37,7 +37,7 @@ public record NameFilter(Set<String> names) {
     }
 
     /** Returns the {@link SuffixSet} of the requested samples of a family. */
-    public int suffixesOf(Metadata family) {
+    public int suffixesOf(FamilyMetadata family) {
         int all = SuffixSet.ofType(family.type());
         if (names.isEmpty() || names.contains(family.base())) {
             return all;
@@ -50,7 +50,7 @@ public record NameFilter(Set<String> names) {
     }
 
     /** Returns whether samples of a family are requested that have a name of their own. */
-    public boolean selects(Metadata family, String sampleName) {
+    public boolean selects(FamilyMetadata family, String sampleName) {
         return names.isEmpty() || names.contains(family.base()) || names.contains(sampleName);
     }
 }

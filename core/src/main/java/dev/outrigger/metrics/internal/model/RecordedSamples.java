@@ -35,7 +35,7 @@ public final class RecordedSamples implements Samples {
     }
 
     public RecordedSamples(MetricType type, int expected) {
-        this.valueSuffix = Metadata.suffixOf(type);
+        this.valueSuffix = FamilyMetadata.suffixOf(type);
         this.occurring = SuffixSet.of(valueSuffix);
         this.entries = new Object[expected];
         this.values = new double[expected];

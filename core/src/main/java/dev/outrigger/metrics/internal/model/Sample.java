@@ -138,7 +138,7 @@ public final class Sample {
         for (int i = 0; i < exemplar.labelNames().size(); i++) {
             String name = exemplar.labelNames().get(i);
             String text = exemplar.labelValues().get(i);
-            if (!Names.isLabel(name) || exemplar.labelNames().indexOf(name) < i) {
+            if (!NameSyntax.isLabel(name) || exemplar.labelNames().indexOf(name) < i) {
                 return false;
             }
             characters += name.codePointCount(0, name.length()) + text.codePointCount(0, text.length());

@@ -4,7 +4,7 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
@@ -126,7 +126,7 @@ public final class FamilyMerger {
     /** Identifies a series as Prometheus does, for which an empty label is none. */
     private record Series(String otherName, Map<String, String> labels) {
 
-        static Series of(Metadata family, Sample sample) {
+        static Series of(FamilyMetadata family, Sample sample) {
             Map<String, String> labels = new LinkedHashMap<>();
             for (int i = 0; i < sample.labelCount(); i++) {
                 labels.put(sample.labelName(i, false), sample.labelValue(i));

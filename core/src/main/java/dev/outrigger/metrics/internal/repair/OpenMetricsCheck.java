@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.repair;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.SuffixSet;
@@ -25,7 +25,7 @@ final class OpenMetricsCheck {
     /** The first samples of a family, which decide whether it keeps its type. */
     private static final int DECIDING_SAMPLES = 4_096;
 
-    private final Metadata family;
+    private final FamilyMetadata family;
     private final int wanted;
     private final HistogramSeriesCheck series = new HistogramSeriesCheck();
 
@@ -36,7 +36,7 @@ final class OpenMetricsCheck {
     private boolean losesType;
     private boolean losesSamples;
 
-    private OpenMetricsCheck(Metadata family, int wanted) {
+    private OpenMetricsCheck(FamilyMetadata family, int wanted) {
         this.family = family;
         this.wanted = wanted;
     }

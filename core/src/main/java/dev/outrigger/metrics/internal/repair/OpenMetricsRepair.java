@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.repair;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
@@ -44,7 +44,7 @@ public final class OpenMetricsRepair {
 
     /** Returns the families that are written for what the filter selects of one. */
     public List<Family> repair(Family family, Consumer<Throwable> losses) {
-        Metadata metadata = family.metadata();
+        FamilyMetadata metadata = family.metadata();
         int wanted = filter.suffixesOf(metadata);
         // A histogram is written completely or not at all: a strict parser rejects counts without buckets.
         Optional<Family> typed = sharesName(metadata)
@@ -53,14 +53,14 @@ public final class OpenMetricsRepair {
         if (typed.isEmpty()) {
             return split(family, wanted, losses);
         }
-        if (Metadata.suffixOf(family.type()) != SampleSuffix.NONE) {
+        if (FamilyMetadata.suffixOf(family.type()) != SampleSuffix.NONE) {
             bareNames.add(metadata.base());
         }
         return List.of(typed.get());
     }
 
     /** Returns whether another family has the same name without a suffix. In the text format, the two names differ. */
-    private boolean sharesName(Metadata family) {
+    private boolean sharesName(FamilyMetadata family) {
         String base = family.base();
         return switch (family.type()) {
             case COUNTER -> names.contains(base) || otherNames.contains(base);

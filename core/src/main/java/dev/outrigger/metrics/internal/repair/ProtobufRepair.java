@@ -3,7 +3,7 @@ package dev.outrigger.metrics.internal.repair;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
@@ -41,7 +41,7 @@ public final class ProtobufRepair {
     private static final MetricMetadata UNNAMED = new MetricMetadata("unnamed");
 
     private final Family family;
-    private final Metadata metadata;
+    private final FamilyMetadata metadata;
     private final NameFilter filter;
     private final boolean utf8Names;
     private final Map<Labels, ProtobufSeries> distributions = new TreeMap<>();

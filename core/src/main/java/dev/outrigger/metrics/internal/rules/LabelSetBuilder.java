@@ -1,7 +1,7 @@
 package dev.outrigger.metrics.internal.rules;
 
 import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.NameSyntax;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ final class LabelSetBuilder {
     void add(String text, String value) {
         String name = naming.label(text);
         // The message omits the name, because it may be built from an attribute's value, which may be a secret.
-        if (!Names.isLabel(name)) {
+        if (!NameSyntax.isLabel(name)) {
             fault = "The name of a label is empty, has a colon or begins with two underscores, which Prometheus"
                     + " does not allow. Give the label another name in the rule.";
         } else if (labels.put(name, value) != null) {

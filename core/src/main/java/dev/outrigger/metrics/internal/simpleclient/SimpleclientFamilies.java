@@ -4,8 +4,8 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.internal.collect.RegistryCalls;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FamilyResult;
-import dev.outrigger.metrics.internal.model.Metadata;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import java.util.ArrayList;
@@ -46,8 +46,8 @@ public record SimpleclientFamilies(CollectorRegistry registry) implements Regist
     private static FamilyResult family(MetricFamilySamples family) {
         try {
             MetricType type = MetricType.valueOf(family.type.name()); // Both enums have the same names.
-            Metadata metadata =
-                    Metadata.of(family.name, type, Objects.requireNonNullElse(family.help, ""), family.unit);
+            FamilyMetadata metadata =
+                    FamilyMetadata.of(family.name, type, Objects.requireNonNullElse(family.help, ""), family.unit);
             return new Family(metadata, new SimpleclientSamples(metadata, family.samples), true);
         } catch (RuntimeException e) {
             return FailedFamily.unnamed(e);

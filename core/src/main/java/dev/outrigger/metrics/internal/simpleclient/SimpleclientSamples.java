@@ -3,9 +3,9 @@ package dev.outrigger.metrics.internal.simpleclient;
 import dev.outrigger.metrics.Exemplar;
 import dev.outrigger.metrics.SampleExtras;
 import dev.outrigger.metrics.SampleSuffix;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.ListLabels;
-import dev.outrigger.metrics.internal.model.Metadata;
-import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.NameSyntax;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import dev.outrigger.metrics.internal.model.Samples;
@@ -23,7 +23,7 @@ final class SimpleclientSamples implements Samples {
 
     private static final int PREFETCH_SAMPLES = 16;
 
-    private final Metadata family;
+    private final FamilyMetadata family;
     private final List<MetricFamilySamples.Sample> samples;
 
     /**
@@ -32,7 +32,7 @@ final class SimpleclientSamples implements Samples {
      */
     private final @Nullable SampleSuffix[] knownSuffixes;
 
-    SimpleclientSamples(Metadata family, List<MetricFamilySamples.Sample> collected) {
+    SimpleclientSamples(FamilyMetadata family, List<MetricFamilySamples.Sample> collected) {
         this.family = family;
         this.samples = new ArrayList<>(collected);
         this.knownSuffixes = new @Nullable SampleSuffix[samples.size()];
@@ -105,7 +105,7 @@ final class SimpleclientSamples implements Samples {
             MetricFamilySamples.Sample given = samples.get(next++);
             Sample sample = add(suffix, labels.set(given.labelNames, given.labelValues), given.value);
             if (suffix == null) {
-                sample.otherName = Names.checkMetric(given.name);
+                sample.otherName = NameSyntax.checkMetric(given.name);
             }
             if (given.timestampMs != null || given.exemplar != null) {
                 sample.setExtras(new SampleExtras(

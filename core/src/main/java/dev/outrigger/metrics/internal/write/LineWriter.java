@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.encoding.Utf8Buffer;
 import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.model.LabelSet;
-import dev.outrigger.metrics.internal.model.Metadata;
-import dev.outrigger.metrics.internal.model.Names;
+import dev.outrigger.metrics.internal.model.NameSyntax;
 import dev.outrigger.metrics.internal.model.Sample;
 import dev.outrigger.metrics.internal.model.SampleReader;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
 
     private static final int SUFFIXES = SampleSuffix.values().length;
 
-    final Metadata family;
+    final FamilyMetadata family;
 
     /** The name of the family without a suffix, as the scraper gets it. */
     final String base;
@@ -42,7 +42,7 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
         this.family = family.metadata();
         this.base = utf8Names ? this.family.hostBase() : this.family.base();
         this.utf8Names = utf8Names && family.fromRegistry();
-        this.quoted = utf8Names && !Names.isMetric(base);
+        this.quoted = utf8Names && !NameSyntax.isMetric(base);
         this.samples = family.read(losses);
     }
 
@@ -140,7 +140,7 @@ abstract sealed class LineWriter implements FamilyWriter permits TextWriter, Ope
                 out.put(',');
             }
             String name = labels.hostName(i);
-            if (Names.isLabel(name)) {
+            if (NameSyntax.isLabel(name)) {
                 out.ascii(name);
             } else {
                 out.quoted(name);

@@ -4,7 +4,7 @@ import dev.outrigger.metrics.Exemplar;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.encoding.Utf8Buffer;
 import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.Sample;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -31,7 +31,7 @@ public final class OpenMetricsWriter extends LineWriter {
         beginComment(out, "# TYPE ", SampleSuffix.NONE);
         out.ascii(family.type().name().toLowerCase(Locale.ROOT).replace("_", ""));
         // In a UTF-8 name the unit may follow a dot. Prometheus rejects the scrape if that is declared as a unit.
-        if (!family.unit().isEmpty() && Metadata.allowsUnit(base, family.type(), family.unit())) {
+        if (!family.unit().isEmpty() && FamilyMetadata.allowsUnit(base, family.type(), family.unit())) {
             beginComment(out, "\n# UNIT ", SampleSuffix.NONE);
             out.ascii(family.unit());
         }

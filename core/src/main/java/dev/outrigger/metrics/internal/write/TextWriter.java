@@ -4,7 +4,7 @@ import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.internal.encoding.Utf8Buffer;
 import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Metadata;
+import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.Sample;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ public final class TextWriter extends LineWriter {
 
     @Override
     void writeComments(Utf8Buffer out) {
-        SampleSuffix suffix = Metadata.suffixOf(family.type());
+        SampleSuffix suffix = FamilyMetadata.suffixOf(family.type());
         beginComment(out, "# HELP ", suffix);
         out.escaped(family.help(), false);
         beginComment(out, "\n# TYPE ", suffix);

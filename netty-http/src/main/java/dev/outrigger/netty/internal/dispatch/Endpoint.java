@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class Endpoint {
 
     private final PathRoutes routes;
-    private final MeteredRoute meteredRoute;
+    private final PathMetrics meteredRoute;
     private final boolean requiresAuth;
     private final Optional<Route> get;
     private final Optional<Route> options;
@@ -26,7 +26,7 @@ public final class Endpoint {
     /**
      * @param requiresAuth whether callers must authenticate; false for probes and paths that the host declared anonymous
      */
-    Endpoint(PathRoutes routes, MeteredRoute meteredRoute, boolean requiresAuth) {
+    Endpoint(PathRoutes routes, PathMetrics meteredRoute, boolean requiresAuth) {
         this.routes = routes;
         this.meteredRoute = meteredRoute;
         this.requiresAuth = requiresAuth;
@@ -51,7 +51,7 @@ public final class Endpoint {
         return routes;
     }
 
-    public MeteredRoute meteredRoute() {
+    public PathMetrics meteredRoute() {
         return meteredRoute;
     }
 

@@ -54,7 +54,7 @@ public final class EndpointTable {
         Map<PathRoutes, Endpoint> endpoints = new HashMap<>();
         for (PathRoutes routes : table.paths()) {
             String path = routes.path().toString();
-            MeteredRoute meteredRoute = new MeteredRoute(path, endpoints.size() + 1, metrics.meter(path));
+            PathMetrics meteredRoute = new PathMetrics(path, endpoints.size() + 1, metrics.meter(path));
             endpoints.put(routes, new Endpoint(routes, meteredRoute, authPolicy.requiresAuth(path, routes.access())));
         }
         return endpoints;

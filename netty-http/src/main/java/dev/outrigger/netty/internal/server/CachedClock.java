@@ -19,7 +19,7 @@ public final class CachedClock {
 
     private final LongSupplier nanoTime;
     private final InstantSource wallClock;
-    private long maxStepNanos = Ticker.MAX_STEP_NANOS;
+    private long maxStepNanos = PeriodicTasks.MAX_STEP_NANOS;
     private long lastReadNanos;
     private long nanos;
     private long millis;

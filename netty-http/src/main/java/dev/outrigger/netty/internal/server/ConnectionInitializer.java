@@ -2,7 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.netty.internal.dispatch.AddressFilter;
 import dev.outrigger.netty.internal.http1.RemotePeer;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import dev.outrigger.text.IoCause;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -18,12 +18,12 @@ final class ConnectionInitializer {
     private static final int MAX_REJECTED = 64;
 
     private final ListenerContext context;
-    private final Optional<TlsSource> tls;
+    private final Optional<TlsHandlerFactory> tls;
     private final AddressFilter addressFilter;
     private final RateLimitedWarnings warnings;
     private final Set<Channel> rejected = new LinkedHashSet<>();
 
-    ConnectionInitializer(ListenerContext context, Optional<TlsSource> tls) {
+    ConnectionInitializer(ListenerContext context, Optional<TlsHandlerFactory> tls) {
         this.context = context;
         this.tls = tls;
         this.addressFilter = context.dispatcher().accessControl().addressFilter();
@@ -60,7 +60,7 @@ final class ConnectionInitializer {
         }
         rejected.add(channel);
         channel.closeFuture().addListener(closed -> rejected.remove(channel));
-        channel.pipeline().addLast(new RejectHandler(context, AddressFilter.forbidden(), channel, peer));
+        channel.pipeline().addLast(new RejectConnectionHandler(context, AddressFilter.forbidden(), channel, peer));
     }
 
     /** Closes the connections of clients that are being rejected. */

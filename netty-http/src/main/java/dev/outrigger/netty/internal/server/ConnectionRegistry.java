@@ -23,7 +23,7 @@ public final class ConnectionRegistry {
 
     private final Set<HttpConnection> open = new LinkedHashSet<>();
     private final int maxConnections;
-    private @Nullable Ticker ticker;
+    private @Nullable PeriodicTasks ticker;
     private long acceptBatch;
     private boolean draining;
 
@@ -102,7 +102,7 @@ public final class ConnectionRegistry {
         open.remove(connection);
     }
 
-    void setTicker(Ticker serverTicker) {
+    void setTicker(PeriodicTasks serverTicker) {
         ticker = serverTicker;
     }
 

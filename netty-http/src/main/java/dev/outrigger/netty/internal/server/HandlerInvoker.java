@@ -9,8 +9,8 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
+import dev.outrigger.http.internal.LaneHandOffHandler;
 import dev.outrigger.http.internal.LazyHandler;
-import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import io.netty.channel.Channel;
@@ -76,7 +76,7 @@ final class HandlerInvoker {
             responseWriter.send(full ? logFullResponse(head) : new AuditedInvocation(route, head).start());
         } else if (route.lane() == Lane.LOOP) {
             responseWriter.send(context.dispatcher().handle(route, head));
-        } else if (route.handler() instanceof NonBlockingHandler) {
+        } else if (route.handler() instanceof LaneHandOffHandler) {
             boolean full = context.workerPools().of(route.lane()).isFull();
             responseWriter.send(full ? busyResponse(head) : context.dispatcher().handle(route, head));
         } else if (!tryExecute(

@@ -335,7 +335,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** Closes the connection if the client has exceeded a time limit. Returns whether it needs fast ticks. Throws nothing. */
     boolean checkTimeouts(long nowNanos) {
         ConnectionTasks.run(channel, () -> closeIfTooSlow(nowNanos));
-        long untilSlowTick = nowNanos + Ticker.MAX_STEP_NANOS - stateSinceNanos;
+        long untilSlowTick = nowNanos + PeriodicTasks.MAX_STEP_NANOS - stateSinceNanos;
         return isInUse() || untilSlowTick > state.timeoutNanos(context.limits(), !hasReceivedRequest);
     }
 

@@ -7,7 +7,7 @@ import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
 import dev.outrigger.netty.internal.dispatch.Endpoint;
-import dev.outrigger.netty.internal.dispatch.MeteredRoute;
+import dev.outrigger.netty.internal.dispatch.PathMetrics;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import java.util.Optional;
@@ -83,7 +83,7 @@ final class HttpExchange {
         return current;
     }
 
-    MeteredRoute meteredRoute() {
+    PathMetrics meteredRoute() {
         Endpoint current = endpoint;
         return current == null ? context.requestRecorder().unmatched() : current.meteredRoute();
     }

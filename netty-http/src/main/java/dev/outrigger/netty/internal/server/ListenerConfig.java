@@ -1,6 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import java.util.Optional;
 
 /**
@@ -8,4 +8,4 @@ import java.util.Optional;
  *
  * @param context its connections, its routes and who may call them, and the objects that all addresses share
  */
-public record ListenerConfig(BindAddress address, ListenerContext context, Optional<TlsSource> tls) {}
+public record ListenerConfig(BindAddress address, ListenerContext context, Optional<TlsHandlerFactory> tls) {}

@@ -4,7 +4,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -69,7 +69,7 @@ public final class RateLimitedWarnings {
 
     /** Warns if a malformed request head is the start of a TLS handshake. */
     void warnIfTlsHandshake(RequestHead head, RemotePeer peer) {
-        if (head.length() > 0 && head.bytes()[0] == TlsSource.HANDSHAKE_RECORD_TYPE) {
+        if (head.length() > 0 && head.bytes()[0] == TlsHandlerFactory.HANDSHAKE_RECORD_TYPE) {
             warn(Kind.TLS_ON_PLAIN_TEXT_PORT, peer);
         }
     }

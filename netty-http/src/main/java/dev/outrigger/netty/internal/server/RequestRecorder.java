@@ -16,7 +16,7 @@ import dev.outrigger.http.RequestNotes;
 import dev.outrigger.http.internal.PathRoutes;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.metrics.internal.RequestMetrics;
-import dev.outrigger.netty.internal.dispatch.MeteredRoute;
+import dev.outrigger.netty.internal.dispatch.PathMetrics;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import java.time.InstantSource;
@@ -36,7 +36,7 @@ public final class RequestRecorder {
     private static final byte[] NO_USER_AGENT = new byte[0];
 
     private final @Nullable ClientTable clients;
-    private final MeteredRoute unmatched;
+    private final PathMetrics unmatched;
     private final CachedClock clock;
     private final InstantSource wallClock;
 
@@ -49,15 +49,15 @@ public final class RequestRecorder {
     public RequestRecorder(
             Optional<ClientTable> clients, RequestMetrics metrics, CachedClock clock, InstantSource wallClock) {
         this.clients = clients.orElse(null);
-        this.unmatched = new MeteredRoute(MeteredRoute.UNMATCHED, 0, metrics.meter(MeteredRoute.UNMATCHED));
+        this.unmatched = new PathMetrics(PathMetrics.UNMATCHED, 0, metrics.meter(PathMetrics.UNMATCHED));
         this.clock = clock;
         this.wallClock = wallClock;
     }
 
-    /** Returns the templates of a table's paths, by their {@linkplain MeteredRoute#index() index}. */
+    /** Returns the templates of a table's paths, by their {@linkplain PathMetrics#index() index}. */
     public static List<String> templates(RouteTable table) {
         List<String> templates = new ArrayList<>();
-        templates.add(MeteredRoute.UNMATCHED);
+        templates.add(PathMetrics.UNMATCHED);
         for (PathRoutes path : table.paths()) {
             templates.add(path.path().toString());
         }
@@ -65,7 +65,7 @@ public final class RequestRecorder {
     }
 
     /** Returns the metrics of requests that match no path. */
-    MeteredRoute unmatched() {
+    PathMetrics unmatched() {
         return unmatched;
     }
 
@@ -77,7 +77,7 @@ public final class RequestRecorder {
      */
     @Nullable
     ClientStats recordRequest(HttpExchange exchange, RequestHead head, Outcome outcome, @Nullable ClientStats last) {
-        MeteredRoute route = exchange.meteredRoute();
+        PathMetrics route = exchange.meteredRoute();
         long nanos = clock.exactNanos() - exchange.startNanos();
         int status = exchange.status();
         if (status > 0 && outcome == Outcome.of(status)) {
@@ -132,7 +132,7 @@ public final class RequestRecorder {
                             false,
                             new CallerInfo(requestId, Optional.empty(), peer.toString(), Optional.empty()),
                             Method.UNKNOWN.label(),
-                            MeteredRoute.UNMATCHED,
+                            PathMetrics.UNMATCHED,
                             LogSubject.UNKNOWN,
                             OptionalInt.of(status),
                             outcome,

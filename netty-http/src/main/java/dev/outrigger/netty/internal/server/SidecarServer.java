@@ -46,13 +46,13 @@ public final class SidecarServer {
     private final EventLoopHolder eventLoopHolder;
     private final EventLoop eventLoop;
     private final List<HttpListener> listeners;
-    private final Ticker ticker;
+    private final PeriodicTasks ticker;
 
     private SidecarServer(EventLoopHolder eventLoopHolder, List<HttpListener> listeners, LongPredicate healthTick) {
         this.eventLoopHolder = eventLoopHolder;
         this.eventLoop = eventLoopHolder.eventLoop();
         this.listeners = listeners;
-        this.ticker = new Ticker(eventLoop, listeners.get(0).clock(), List.of(step -> tick(), healthTick));
+        this.ticker = new PeriodicTasks(eventLoop, listeners.get(0).clock(), List.of(step -> tick(), healthTick));
     }
 
     /**
@@ -60,7 +60,7 @@ public final class SidecarServer {
      *
      * @param listenerConfigs the listeners, of which the first must have an IP address
      * @param first the channel for the first listener
-     * @param healthTick a task of the {@link Ticker}; must not block
+     * @param healthTick a task of the {@link PeriodicTasks}; must not block
      * @throws SidecarStartException if one of the addresses cannot be bound; then none is
      */
     public static SidecarServer bind(
@@ -121,7 +121,7 @@ public final class SidecarServer {
                 ResponseWriter.class,
                 SendBuffer.class,
                 SlowReaderDetector.class,
-                Ticker.class);
+                PeriodicTasks.class);
     }
 
     private void startPeriodicTasks() {

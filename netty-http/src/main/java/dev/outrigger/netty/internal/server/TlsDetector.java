@@ -2,7 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.http.Problem;
 import dev.outrigger.netty.internal.http1.RemotePeer;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -25,11 +25,11 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     private static final Problem TLS_REQUIRED =
             Problem.badRequest("This port speaks TLS only. Use https:// in the URL.");
 
-    private final TlsSource source;
+    private final TlsHandlerFactory source;
     private final ListenerContext context;
     private final RemotePeer peer;
 
-    TlsDetector(TlsSource source, ListenerContext context, RemotePeer peer) {
+    TlsDetector(TlsHandlerFactory source, ListenerContext context, RemotePeer peer) {
         this.source = source;
         this.context = context;
         this.peer = peer;
@@ -39,12 +39,12 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         ChannelPipeline pipeline = ctx.pipeline();
-        if (bytes.getByte(bytes.readerIndex()) == TlsSource.HANDSHAKE_RECORD_TYPE) {
+        if (bytes.getByte(bytes.readerIndex()) == TlsHandlerFactory.HANDSHAKE_RECORD_TYPE) {
             pipeline.replace(this, ConnectionCloser.TLS_HANDLER, source.newHandler(ctx.alloc()));
             pipeline.addAfter(ConnectionCloser.TLS_HANDLER, "tls-session", new TlsSessionHandler());
         } else {
             context.warnings().warn(RateLimitedWarnings.Kind.PLAIN_TEXT_ON_TLS_PORT, peer);
-            pipeline.replace(this, "reject", new RejectHandler(context, TLS_REQUIRED, ctx.channel(), peer));
+            pipeline.replace(this, "reject", new RejectConnectionHandler(context, TLS_REQUIRED, ctx.channel(), peer));
         }
         pipeline.fireChannelRead(bytes);
     }

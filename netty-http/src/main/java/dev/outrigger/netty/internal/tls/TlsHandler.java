@@ -20,7 +20,7 @@ final class TlsHandler extends SslHandler {
     /** Called with the start of a record. */
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws SSLException {
-        if (handshakeFuture().isSuccess() && in.getByte(in.readerIndex()) == TlsSource.HANDSHAKE_RECORD_TYPE) {
+        if (handshakeFuture().isSuccess() && in.getByte(in.readerIndex()) == TlsHandlerFactory.HANDSHAKE_RECORD_TYPE) {
             in.skipBytes(in.readableBytes());
             ctx.close();
         } else {

@@ -10,8 +10,8 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.LaneHandOffHandler;
 import dev.outrigger.http.internal.LazyHandler;
-import dev.outrigger.http.internal.NonBlockingHandler;
 import dev.outrigger.netty.internal.http1.RequestIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ final class HandlerInvokerTest {
             Route.get("/ops").lane(Lane.OPS).handledBy(r -> handler.get().handle(r)),
             Route.get("/scrape").lane(Lane.SCRAPE).handledBy(r -> handler.get().handle(r)),
             Route.writing(Method.PUT, "/write").handledBy(r -> handler.get().handle(r)),
-            Route.get("/thread-non-blocking").lane(Lane.OPS).handledBy((NonBlockingHandler)
+            Route.get("/thread-non-blocking").lane(Lane.OPS).handledBy((LaneHandOffHandler)
                     HandlerInvokerTest::threadName),
             Route.get("/lazy").access(Access.PROBE).lane(Lane.LOOP).handledBy(new LazyHandler(this::load)),
             Route.get("/thread-loop").lane(Lane.LOOP).handledBy(HandlerInvokerTest::threadName),

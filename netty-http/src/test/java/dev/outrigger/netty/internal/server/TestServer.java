@@ -20,7 +20,7 @@ import dev.outrigger.netty.internal.dispatch.Dispatcher;
 import dev.outrigger.netty.internal.dispatch.EndpointTable;
 import dev.outrigger.netty.internal.http1.HttpLimits;
 import dev.outrigger.netty.internal.http1.RequestIds;
-import dev.outrigger.netty.internal.tls.TlsSource;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import dev.outrigger.testing.Systems;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -80,7 +80,7 @@ public final class TestServer implements AutoCloseable {
             InetSocketAddress address,
             EventLoopTransport transport,
             AccessControl accessControl,
-            Optional<TlsSource> tls,
+            Optional<TlsHandlerFactory> tls,
             int maxConnections,
             List<Route> routes) {
         if (transport == EventLoopTransport.EPOLL) {
@@ -142,7 +142,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static TestServer withTls(
-            AccessControl accessControl, TlsSource tls, EventLoopTransport transport, Route... routes) {
+            AccessControl accessControl, TlsHandlerFactory tls, EventLoopTransport transport, Route... routes) {
         return new TestServer(ANY_PORT, transport, accessControl, Optional.of(tls), MAX_CONNECTIONS, List.of(routes));
     }
 

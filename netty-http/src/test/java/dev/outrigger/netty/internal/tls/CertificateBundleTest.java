@@ -107,7 +107,7 @@ final class CertificateBundleTest {
     @Test
     void aRenewalInAnotherOrderIsUsedAndASkippedCertificateDoesNotExpire() throws Exception {
         write("server middle", "server");
-        TlsSource source = TlsSource.read(
+        TlsHandlerFactory source = TlsHandlerFactory.read(
                 TlsIdentity.pem(bundle(), key()),
                 Optional.empty(),
                 false,

@@ -19,7 +19,7 @@ final class KnownFile {
     /** The hash of the file's first path in the last backup. A file has several paths if the shard has hard links to it. */
     int pathHash;
 
-    /** The {@linkplain BackupCounter number} of the shard's backup that has read the file last. */
+    /** The {@linkplain BackupNumbering number} of the shard's backup that has read the file last. */
     int readIn;
 
     /** Whether the {@link RereadRotation} has chosen the file. */

@@ -24,7 +24,7 @@ public final class KnownLocation {
     private static final class KnownTable {
 
         final Map<Integer, KnownShard> shards = new HashMap<>();
-        final BackupCounter backups = new BackupCounter();
+        final BackupNumbering backups = new BackupNumbering();
     }
 
     KnownLocation() {}

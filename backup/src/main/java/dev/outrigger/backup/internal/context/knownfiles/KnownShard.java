@@ -22,7 +22,7 @@ final class KnownShard {
     final Map<Key, KnownFile> files = new HashMap<>();
 
     /** Counts the backups that have read or skipped all files of the shard. */
-    final BackupCounter backups = new BackupCounter();
+    final BackupNumbering backups = new BackupNumbering();
 
     /** The number of the table's last backup that had this shard. */
     int lastOfTable;

@@ -14,7 +14,7 @@ import java.util.List;
 final class EntryNameCheck {
 
     private static final List<String> RESERVED =
-            List.of(HeaderDocument.ENTRY_NAME, FileList.ENTRY_NAME, Checksums.ENTRY_NAME);
+            List.of(HeaderDocument.ENTRY_NAME, FileList.ENTRY_NAME, FileListChecksums.ENTRY_NAME);
 
     /**
      * The last name, and before it all names that it begins with, the shortest first. Names are sorted, so only these can be directories of

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.CompressedInput;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.archive.tar.EntryName;
-import dev.outrigger.backup.internal.format.archive.tar.StoredInput;
+import dev.outrigger.backup.internal.format.archive.tar.SingleFileInput;
 import dev.outrigger.backup.internal.format.archive.tar.TarEntry;
 import dev.outrigger.backup.internal.format.archive.tar.TarHeader;
 import java.io.IOException;
@@ -78,7 +78,7 @@ public final class ShardArchiveReader {
             TransferControl transferControl)
             throws IOException, InterruptedException {
         return read(
-                new StoredInput(in, decryption, expected.bytes(), expected.sha256()),
+                new SingleFileInput(in, decryption, expected.bytes(), expected.sha256()),
                 expected,
                 destination,
                 transferControl);
@@ -123,9 +123,11 @@ public final class ShardArchiveReader {
     /** Extracts the files of a list, and compares them with the checksums that follow. */
     private void extractGroup(List<ArchivedFile> list) throws IOException, InterruptedException {
         ExpectedFiles files = register(list);
-        Checksums found = new Checksums(files.size());
+        FileListChecksums found = new FileListChecksums(files.size());
         Optional<TarEntry> entry = archive.next();
-        for (; entry.isPresent() && !isFileNamed(entry.orElseThrow(), Checksums.ENTRY_NAME); entry = archive.next()) {
+        for (;
+                entry.isPresent() && !isFileNamed(entry.orElseThrow(), FileListChecksums.ENTRY_NAME);
+                entry = archive.next()) {
             extract(entry.orElseThrow(), files, found);
         }
         Optional<EntryName> missing = files.firstMissing();
@@ -148,8 +150,8 @@ public final class ShardArchiveReader {
         return HeaderDocument.maxBytes(expected.entries());
     }
 
-    private Checksums readChecksums(TarEntry entry, int files) throws IOException, InterruptedException {
-        return Checksums.decode(readMetadataEntry(entry, Checksums.maxBytes(files)), files);
+    private FileListChecksums readChecksums(TarEntry entry, int files) throws IOException, InterruptedException {
+        return FileListChecksums.decode(readMetadataEntry(entry, FileListChecksums.maxBytes(files)), files);
     }
 
     private static boolean isFileNamed(TarEntry entry, String name) {
@@ -173,7 +175,7 @@ public final class ShardArchiveReader {
     }
 
     private static CorruptArchiveException noChecksums() {
-        return new CorruptArchiveException("the archive does not end with " + Checksums.ENTRY_NAME);
+        return new CorruptArchiveException("the archive does not end with " + FileListChecksums.ENTRY_NAME);
     }
 
     /** Checks the names of a list, and that there are not more files than expected. */
@@ -197,7 +199,7 @@ public final class ShardArchiveReader {
                 "the archive lists " + listedFiles + " files instead of " + expected.entries());
     }
 
-    private void extract(TarEntry entry, ExpectedFiles files, Checksums found)
+    private void extract(TarEntry entry, ExpectedFiles files, FileListChecksums found)
             throws IOException, InterruptedException {
         if (entry.directory()) {
             checkDirectory(entry, files);
@@ -216,7 +218,8 @@ public final class ShardArchiveReader {
         found.set(position.getAsInt(), copy(file));
     }
 
-    private static void compare(Checksums found, Checksums listed, ExpectedFiles files) throws CorruptArchiveException {
+    private static void compare(FileListChecksums found, FileListChecksums listed, ExpectedFiles files)
+            throws CorruptArchiveException {
         OptionalInt damaged = found.firstDifference(listed);
         if (damaged.isPresent()) {
             EntryName name = files.get(damaged.orElseThrow()).name();

@@ -80,11 +80,12 @@ public final class ShardArchiveWriter {
      */
     public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files)
             throws IOException, InterruptedException {
-        return write(out, header, files, FileSkipping.NONE);
+        return write(out, header, files, KnownFileSkipping.NONE);
     }
 
     /** Writes an archive, and reports each file to {@code skipping}. That must not skip any file here, since it has no access to the tar. */
-    public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
+    public ArchiveSummary write(
+            OutputStream out, ArchiveHeader header, List<ShardFile> files, KnownFileSkipping skipping)
             throws IOException, InterruptedException {
         try (CompressedOutput sink = new CompressedOutput(out, compression, recipients, tarBytes(files))) {
             return write(sink, header, files, skipping);
@@ -92,7 +93,7 @@ public final class ShardArchiveWriter {
     }
 
     /** Writes the same tar to a sink that compresses it in its own way. */
-    public ArchiveSummary write(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
+    public ArchiveSummary write(TarSink sink, ArchiveHeader header, List<ShardFile> files, KnownFileSkipping skipping)
             throws IOException, InterruptedException {
         try {
             return writeSorted(sink, header, sortByName(files), skipping);
@@ -132,7 +133,8 @@ public final class ShardArchiveWriter {
         return true;
     }
 
-    private ArchiveSummary writeSorted(TarSink sink, ArchiveHeader header, List<ShardFile> files, FileSkipping skipping)
+    private ArchiveSummary writeSorted(
+            TarSink sink, ArchiveHeader header, List<ShardFile> files, KnownFileSkipping skipping)
             throws IOException, InterruptedException {
         SnapshotFileReader reading = new SnapshotFileReader(transferControl, longest(files));
         Iterator<ShardFile> rest = files.iterator();
@@ -141,15 +143,15 @@ public final class ShardArchiveWriter {
         byte[] first = new HeaderDocument(header, list(group), rest.hasNext()).encode();
         archive.writeMetadataEntry(HeaderDocument.ENTRY_NAME, first);
         sink.separate();
-        Checksums checksums = writeFiles(archive, reading, group, skipping);
+        FileListChecksums checksums = writeFiles(archive, reading, group, skipping);
         while (rest.hasNext()) {
-            archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
+            archive.writeMetadataEntry(FileListChecksums.ENTRY_NAME, checksums.encode());
             group = nextGroup(rest);
             archive.writeMetadataEntry(FileList.ENTRY_NAME, FileList.encode(list(group)));
             checksums = writeFiles(archive, reading, group, skipping);
         }
         sink.separate();
-        archive.writeMetadataEntry(Checksums.ENTRY_NAME, checksums.encode());
+        archive.writeMetadataEntry(FileListChecksums.ENTRY_NAME, checksums.encode());
         return archive.finish(files.size());
     }
 
@@ -183,10 +185,10 @@ public final class ShardArchiveWriter {
     }
 
     /** Writes the files of a group, and returns their checksums. */
-    private Checksums writeFiles(
-            ArchiveOutput archive, SnapshotFileReader reading, List<ShardFile> group, FileSkipping skipping)
+    private FileListChecksums writeFiles(
+            ArchiveOutput archive, SnapshotFileReader reading, List<ShardFile> group, KnownFileSkipping skipping)
             throws IOException, InterruptedException {
-        Checksums checksums = new Checksums(group.size());
+        FileListChecksums checksums = new FileListChecksums(group.size());
         for (int i = 0; i < group.size(); i++) {
             checksums.set(i, writeFile(archive, reading, group.get(i), skipping));
         }
@@ -194,7 +196,7 @@ public final class ShardArchiveWriter {
     }
 
     /** Writes a file, and returns its checksum. */
-    private int writeFile(ArchiveOutput archive, SnapshotFileReader reading, ShardFile file, FileSkipping skipping)
+    private int writeFile(ArchiveOutput archive, SnapshotFileReader reading, ShardFile file, KnownFileSkipping skipping)
             throws IOException, InterruptedException {
         archive.beginFile(file.path(), file.bytes());
         OptionalInt skipped = skipping.trySkip(file);

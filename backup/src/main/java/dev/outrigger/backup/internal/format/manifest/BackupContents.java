@@ -26,7 +26,7 @@ public record BackupContents(
         BackupId id,
         Instant time,
         Optional<BackupOrigin> origin,
-        Product product,
+        HostProduct product,
         List<TableName> tables,
         boolean isPartial,
         Recipients recipients,

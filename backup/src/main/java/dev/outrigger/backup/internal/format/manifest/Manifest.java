@@ -33,7 +33,7 @@ public record Manifest(
         BackupId id,
         Instant timestamp,
         Optional<BackupOrigin> origin,
-        Product product,
+        HostProduct product,
         String token,
         ManifestStatus status,
         StoreCapabilities capabilities,
@@ -65,7 +65,8 @@ public record Manifest(
     }
 
     /** Returns a tombstone without files. */
-    public static Manifest tombstone(BackupId id, Instant time, Product product, String token, ManifestStatus status) {
+    public static Manifest tombstone(
+            BackupId id, Instant time, HostProduct product, String token, ManifestStatus status) {
         return new Manifest(
                 id,
                 time,

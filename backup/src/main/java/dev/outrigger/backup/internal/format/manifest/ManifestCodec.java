@@ -116,7 +116,7 @@ public class ManifestCodec {
         if (!json.string("backup_id").equals(id.clientId())) {
             throw new IllegalArgumentException("it names another backup, as after a renaming of the file");
         }
-        Product unversioned = new Product(json.string("product"), "");
+        HostProduct unversioned = new HostProduct(json.string("product"), "");
         JsonObject storage = json.object("storage");
         List<ManifestTable> tables = new ArrayList<>();
         String location = "";
@@ -131,7 +131,7 @@ public class ManifestCodec {
                 id,
                 Instant.parse(json.string("timestamp")),
                 BackupOrigin.read(json),
-                new Product(unversioned.name(), json.string(unversioned.versionField())),
+                new HostProduct(unversioned.name(), json.string(unversioned.versionField())),
                 json.string("token"),
                 status(json.string("status")),
                 new StoreCapabilities(

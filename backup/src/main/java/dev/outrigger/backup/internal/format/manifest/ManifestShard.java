@@ -10,7 +10,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.shard.internal.ShardNames;
+import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.Optional;
 
 /**
@@ -34,7 +34,7 @@ public record ManifestShard(
 
     /** @throws IllegalArgumentException if a number is negative */
     public ManifestShard {
-        name = name.filter(ShardNames::isValid);
+        name = name.filter(ShardNameCheck::isValid);
         if (id < 0 || rawBytes < 0 || entries < 0) {
             throw new IllegalArgumentException(
                     "shard: " + id + ", " + rawBytes + " bytes, " + entries + " entries (expected: >= 0)");
@@ -43,7 +43,7 @@ public record ManifestShard(
 
     /** Returns the shard as messages name it: {@code 7}, or {@code 7 (orders-3)}. */
     public String describe() {
-        return ShardNames.describe(id, name.orElse(ShardNames.NONE));
+        return ShardNameCheck.describe(id, name.orElse(ShardNameCheck.NONE));
     }
 
     /** Returns the entry of a shard that was just written. */

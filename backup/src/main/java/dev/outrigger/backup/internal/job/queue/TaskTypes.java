@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.context.TransferSlot;
+import dev.outrigger.backup.internal.context.JobTransferLock;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
@@ -21,7 +21,7 @@ final class TaskTypes {
     private final Map<String, Long> completed = new ConcurrentHashMap<>();
     private final Map<String, Long> failed = new ConcurrentHashMap<>();
 
-    record Entry(TaskOptions options, TaskHandler handler, TransferSlot slot) {}
+    record Entry(TaskOptions options, TaskHandler handler, JobTransferLock slot) {}
 
     TaskTypes() {
         failed.put(UNKNOWN, 0L);
@@ -30,8 +30,8 @@ final class TaskTypes {
     /** @throws IllegalArgumentException if the name is malformed, reserved or in use */
     void add(String name, TaskOptions options, TaskHandler handler) {
         String type = new TaskType(name).value();
-        Entry entry =
-                new Entry(requireNonNull(options, "options"), requireNonNull(handler, "handler"), new TransferSlot());
+        Entry entry = new Entry(
+                requireNonNull(options, "options"), requireNonNull(handler, "handler"), new JobTransferLock());
         if (type.equals(UNKNOWN) || entries.putIfAbsent(type, entry) != null) {
             throw new IllegalArgumentException("task type: '" + type + "' (expected: one that is not taken)");
         }

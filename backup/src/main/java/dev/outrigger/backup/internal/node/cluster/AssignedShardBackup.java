@@ -13,8 +13,8 @@ import dev.outrigger.backup.internal.operation.create.ShardBackup;
 import dev.outrigger.backup.internal.operation.create.ShardWithFiles;
 import dev.outrigger.backup.internal.operation.create.ShardWorkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.series.BaseCache;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
+import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
@@ -47,9 +47,9 @@ public final class AssignedShardBackup {
     private final JobControl control;
     private final Map<BackupStatistic, Long> statistics = BackupStatistic.zeros();
     private final List<String> explanations = new CopyOnWriteArrayList<>();
-    private final ReusableShards earlier;
-    private final LockFence fence;
-    private final BaseCache bases;
+    private final AlreadyWrittenShards earlier;
+    private final ShardWriteFence fence;
+    private final SeriesBasesCache bases;
 
     /** Set before the snapshot is taken, which may keep its engine paused. */
     private Optional<SeriesBases> series = Optional.empty();
@@ -63,7 +63,7 @@ public final class AssignedShardBackup {
             ShardBackupRequest request,
             BackupRepository repository,
             JobControl control,
-            ReusableShards earlier,
+            AlreadyWrittenShards earlier,
             LastReadLock lock) {
         this.earlier = earlier;
         this.context = context;
@@ -71,7 +71,7 @@ public final class AssignedShardBackup {
         this.repository = repository;
         this.control = control;
         this.bases = lock.bases();
-        this.fence = new LockFence(repository, request, lock, context.parallelShards());
+        this.fence = new ShardWriteFence(repository, request, lock, context.parallelShards());
     }
 
     /**
@@ -106,7 +106,7 @@ public final class AssignedShardBackup {
         if (request.series().isEmpty()) {
             return Optional.empty();
         }
-        BaseCache.Key key = new BaseCache.Key(
+        SeriesBasesCache.Key key = new SeriesBasesCache.Key(
                 repository.location(),
                 new SeriesMarkName.Member(request.series().get(), request.backup()),
                 request.attemptId());

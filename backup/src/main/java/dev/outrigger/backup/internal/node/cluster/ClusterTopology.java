@@ -4,13 +4,13 @@ import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
 import dev.outrigger.backup.internal.node.Topology;
-import dev.outrigger.backup.internal.node.cluster.restore.BackupClaimExpiry;
 import dev.outrigger.backup.internal.node.cluster.restore.ClusterRestores;
+import dev.outrigger.backup.internal.node.cluster.restore.DeadBackupClaimExpiry;
 import dev.outrigger.backup.internal.node.cluster.restore.FollowRestoreTask;
 import dev.outrigger.backup.internal.node.cluster.restore.Reconciler;
 import dev.outrigger.backup.internal.node.cluster.restore.ReconcilerThread;
@@ -70,7 +70,7 @@ public final class ClusterTopology implements Topology {
                 placement,
                 members::answers,
                 testRestore::isRunning,
-                new BackupClaimExpiry(services, placement, cluster.peers().memberTimeout(), clock));
+                new DeadBackupClaimExpiry(services, placement, cluster.peers().memberTimeout(), clock));
         this.reconcilerThread = new ReconcilerThread(
                 pollInterval.multipliedBy(2),
                 (staging, others) ->
@@ -105,8 +105,8 @@ public final class ClusterTopology implements Topology {
 
     /** Counts nothing, because each member counts what it transfers in its own metrics. */
     @Override
-    public TaskControl.Listener backupTransfers() {
-        return TaskControl.Listener.NONE;
+    public TaskJobControl.Listener backupTransfers() {
+        return TaskJobControl.Listener.NONE;
     }
 
     @Override
@@ -160,7 +160,7 @@ public final class ClusterTopology implements Topology {
     @Override
     public List<Route> routes(JobResponse jobResponse, SidecarContext sidecar) {
         members.adminPrefix(sidecar.adminPrefix());
-        return ShardRoutes.of(
+        return ShardBackupRoutes.of(
                 () -> EncryptionQuery.answer(wantsEncryption(), services.queue()), shardHandler, jobResponse, sidecar);
     }
 

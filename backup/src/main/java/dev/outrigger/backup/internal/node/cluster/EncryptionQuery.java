@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.format.encryption.Recipients;
-import dev.outrigger.backup.internal.job.DataOriginFinder;
+import dev.outrigger.backup.internal.job.RestoredBackupFinder;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
@@ -67,7 +67,7 @@ final class EncryptionQuery {
     static byte[] answer(boolean hasRecipients, TaskQueue queue) {
         return JsonWriter.object(json -> json.field("has_recipients", hasRecipients)
                 .optionalObject(
-                        "restored", DataOriginFinder.restored(queue), (fields, backup) -> backup.write(fields)));
+                        "restored", RestoredBackupFinder.restored(queue), (fields, backup) -> backup.write(fields)));
     }
 
     /** @throws IOException if the response does not tell whether the member has recipients */

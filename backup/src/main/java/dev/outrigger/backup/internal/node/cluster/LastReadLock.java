@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLock;
-import dev.outrigger.backup.internal.repository.series.BaseCache;
+import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
@@ -19,10 +19,10 @@ public final class LastReadLock {
     /** A lock can have megabytes, and is of no use after its backup. */
     private volatile SoftReference<StoredLock> last = new SoftReference<>(null);
 
-    private final BaseCache bases = new BaseCache(true);
+    private final SeriesBasesCache bases = new SeriesBasesCache(true);
 
     /** Returns the cache of incremental bases, which each request of a backup would otherwise read again. */
-    BaseCache bases() {
+    SeriesBasesCache bases() {
         return bases;
     }
 

@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
@@ -35,7 +35,7 @@ final class ShardBackupHandler {
     /** Short, or the coordinator would take a member whose store hangs for dead. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Repositories repositories;
+    private final RepositoryFactory repositories;
     private final TaskQueue queue;
     private final InstantSource clock;
     private final Duration leaseDuration;
@@ -89,7 +89,7 @@ final class ShardBackupHandler {
 
     private void requireLocked(ShardBackupRequest request) throws IOException, RejectedRequestException {
         try {
-            repositories.ask(Repositories.parseLocation(request.location()), CHECK_TIMEOUT, repository -> {
+            repositories.ask(RepositoryFactory.parseLocation(request.location()), CHECK_TIMEOUT, repository -> {
                 requireLocked(request, repository);
                 return true;
             });
@@ -108,7 +108,7 @@ final class ShardBackupHandler {
         }
         repositories.capabilities(repository);
         try {
-            new LockFence(repository, request, lastLock, 1).requireLocked();
+            new ShardWriteFence(repository, request, lastLock, 1).requireLocked();
         } catch (BackupConflictException e) {
             throw new RejectedRequestException(Reason.CONFLICT, String.valueOf(e.getMessage()));
         }

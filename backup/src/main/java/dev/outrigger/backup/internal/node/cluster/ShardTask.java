@@ -6,12 +6,12 @@ import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.job.JobAttempt;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.node.http.JobTree;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.store.StoreErrorFormat;
@@ -63,9 +63,11 @@ public final class ShardTask implements TaskHandler {
         ShardBackupRequest request = ShardBackupHandler.requestOf(context.task());
         services.replacement().backupOfOtherMember();
         // Stops the job when its coordinator does not renew the request.
-        TaskControl control = new TaskControl(context, transfers(request), () -> shardHandler.isLeaseValid(request));
+        TaskJobControl control =
+                new TaskJobControl(context, transfers(request), () -> shardHandler.isLeaseValid(request));
         control.retryDuring(services.outages());
-        try (BackupRepository repository = Repositories.open(services.repositories(), request.location(), control)) {
+        try (BackupRepository repository =
+                RepositoryFactory.open(services.repositories(), request.location(), control)) {
             return result(
                     request.testRestore()
                             ? testRestore.run(new RestoreId(context.task().id().value()), request, repository, control)
@@ -82,7 +84,7 @@ public final class ShardTask implements TaskHandler {
             throw TaskFailure.terminal(
                     e instanceof StoreException store && !(e instanceof StoreFullException)
                             ? StoreErrorFormat.encodeForCoordinator(store)
-                            : Repositories.describe(e),
+                            : RepositoryFactory.describe(e),
                     e);
         } catch (Exception e) {
             throw TaskFailure.terminal(
@@ -93,13 +95,13 @@ public final class ShardTask implements TaskHandler {
     }
 
     private ShardBackupResult backUp(
-            TaskContext context, ShardBackupRequest request, BackupRepository repository, TaskControl control)
+            TaskContext context, ShardBackupRequest request, BackupRepository repository, TaskJobControl control)
             throws Exception {
         Optional<String> refusal = services.policies().restrictions().active().clearRefusal();
         if (refusal.isPresent()) {
             throw new BackupConflictException(refusal.get());
         }
-        ReusableShards earlier = ReusableShards.of(services.queue().tasks(TYPE), request);
+        AlreadyWrittenShards earlier = AlreadyWrittenShards.of(services.queue().tasks(TYPE), request);
         AssignedShardBackup backup = new AssignedShardBackup(
                 services.backup(), request, repository, control, earlier, shardHandler.lastLock());
         SnapshotSpaceLimit.Share share = space.newShare(() -> {});
@@ -119,19 +121,21 @@ public final class ShardTask implements TaskHandler {
         Set<Integer> missing = new TreeSet<>(request.shards());
         written.forEach(shard -> missing.remove(shard.entry().id()));
         try {
-            context.save(
-                    ReusableShards.encode(new ShardBackupResult(TableDescription.NONE, written, List.copyOf(missing))));
+            context.save(AlreadyWrittenShards.encode(
+                    new ShardBackupResult(TableDescription.NONE, written, List.copyOf(missing))));
         } catch (RuntimeException e) { // The queue has closed, or its store has failed.
             LOG.warn("Shards of {} that are at the location will be written again", request.table(), e);
         }
     }
 
-    private TaskControl.Listener transfers(ShardBackupRequest request) {
-        return request.testRestore() ? TaskControl.Listener.NONE : TaskControl.Listener.ofBackups(services.metrics());
+    private TaskJobControl.Listener transfers(ShardBackupRequest request) {
+        return request.testRestore()
+                ? TaskJobControl.Listener.NONE
+                : TaskJobControl.Listener.ofBackups(services.metrics());
     }
 
     /** Throws if the job was stopped. A job that is stopped while it waits for the store sees a store failure, which is not the real cause. */
-    private void requireRunning(TaskControl control, ShardBackupRequest request) throws TaskFailure {
+    private void requireRunning(TaskJobControl control, ShardBackupRequest request) throws TaskFailure {
         try {
             control.throwIfStopped();
         } catch (JobStoppedException e) {
@@ -140,7 +144,7 @@ public final class ShardTask implements TaskHandler {
     }
 
     /** Ends the task of a closing node as failed, so that the coordinator does not wait for its next start. */
-    private TaskFailure stopped(JobStoppedException stop, TaskControl control, ShardBackupRequest request) {
+    private TaskFailure stopped(JobStoppedException stop, TaskJobControl control, ShardBackupRequest request) {
         if (control.isCanceled()) {
             throw stop;
         }

@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.job.schedule.PolicyEffectsText;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementNotice;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -201,7 +201,7 @@ public final class AllLocationsListing {
                 locationFailed.run();
                 LOG.warn("The backups at {} cannot be listed", location, e);
             }
-            return new Listing(location, Optional.of(Repositories.describe(e)), Optional.empty());
+            return new Listing(location, Optional.of(RepositoryFactory.describe(e)), Optional.empty());
         } catch (RejectedRequestException e) { // An old job has used a location that is no longer allowed.
             return new Listing(location, Optional.ofNullable(e.getMessage()), Optional.empty());
         }

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node.http;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.JsonBody;
@@ -33,7 +33,7 @@ public record BackupRequestBody(BackupId id, Location location, List<TableName> 
         JsonObject body = object(request);
         return new BackupRequestBody(
                 BackupId.ofClient(body.string("backup_id")),
-                Repositories.parseLocation(body.string("location")),
+                RepositoryFactory.parseLocation(body.string("location")),
                 tables(body),
                 body.optionalString("rule").map(RuleName::new));
     }

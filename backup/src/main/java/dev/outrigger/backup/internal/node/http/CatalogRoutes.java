@@ -12,7 +12,7 @@ import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
@@ -60,13 +60,13 @@ public final class CatalogRoutes {
             .field("backup_id", JsonSchema.string())
             .field("job_id", JsonSchema.string())
             .field("status", JsonSchema.enumOf("running", "deleting"))
-            .optional("warnings", DestructiveRequest.WARNINGS)
+            .optional("warnings", DestructiveRequestTypoCheck.WARNINGS)
             .named("BackupJob");
 
     private static final JsonSchema CLEANUP_JOB = JsonSchema.object()
             .field("job_id", JsonSchema.string())
             .field("status", JsonSchema.enumOf("running"))
-            .optional("warnings", DestructiveRequest.WARNINGS);
+            .optional("warnings", DestructiveRequestTypoCheck.WARNINGS);
 
     private static final JsonSchema RESTORE = JsonSchema.object()
             .field("restore_id", JsonSchema.string())
@@ -89,7 +89,7 @@ public final class CatalogRoutes {
             .error(503, BackupRoutes.NO_STORE);
 
     private static final Operation AT_LOCATION = AT_STORE.error(400, "The location is malformed.");
-    private static final Operation DESTRUCTIVE = AT_STORE.error(400, DestructiveRequest.REFUSED);
+    private static final Operation DESTRUCTIVE = AT_STORE.error(400, DestructiveRequestTypoCheck.REFUSED);
     private static final String ALSO_IN_BODY = " The body {\"dry_run\":true} does the same.";
 
     private static final Operation OF_BACKUP = AT_LOCATION
@@ -320,7 +320,7 @@ public final class CatalogRoutes {
     }
 
     private Response delete(Request request) throws IOException, RejectedRequestException {
-        DestructiveRequest checked = DestructiveRequest.of(request, DELETE);
+        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, DELETE);
         BackupId id = id(request);
         Location location = location(request);
         boolean unfinished = flag(request, "unfinished");
@@ -344,7 +344,7 @@ public final class CatalogRoutes {
     }
 
     private Response cleanUp(Request request) throws RejectedRequestException, IOException {
-        DestructiveRequest checked = DestructiveRequest.of(request, CLEANUP);
+        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, CLEANUP);
         Location location = bodyLocation(request);
         boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
@@ -354,7 +354,7 @@ public final class CatalogRoutes {
     }
 
     private Response deleteSelected(Request request) throws RejectedRequestException, IOException {
-        DestructiveRequest checked = DestructiveRequest.of(request, DELETE_SELECTED);
+        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, DELETE_SELECTED);
         Location location = location(request);
         String writer = request.query()
                 .first("writer")
@@ -378,7 +378,7 @@ public final class CatalogRoutes {
         }
     }
 
-    private Response accepted(Task job, DestructiveRequest checked) {
+    private Response accepted(Task job, DestructiveRequestTypoCheck checked) {
         return jobResponse.accepted(
                 job,
                 JsonWriter.object(json -> checked.writeWarnings(
@@ -390,8 +390,8 @@ public final class CatalogRoutes {
     }
 
     private static Location bodyLocation(Request request) throws RejectedRequestException {
-        return ErrorMapping.parse(() ->
-                Repositories.parseLocation(BackupRequestBody.object(request).string("location")));
+        return ErrorMapping.parse(() -> RepositoryFactory.parseLocation(
+                BackupRequestBody.object(request).string("location")));
     }
 
     private static boolean flag(Request request, String name) {
@@ -408,7 +408,7 @@ public final class CatalogRoutes {
             throw ErrorMapping.malformed(
                     "location: ends with a space, which is what + means in a query (expected: %2B for a +, or no space)");
         }
-        return Repositories.parseLocation(text);
+        return RepositoryFactory.parseLocation(text);
     }
 
     static WriterName writer(Request request, WriterName own) throws RejectedRequestException {

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node.http;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.TableChangeRecords;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -99,7 +99,7 @@ public final class ChangedFileRoutes {
                 .first("version")
                 .orElseThrow(() ->
                         ErrorMapping.malformed("version: missing (expected: that of the table's records, which "
-                                + Repositories.withLocation(
+                                + RepositoryFactory.withLocation(
                                         services.backup().request("GET", "/changed-files"), location)
                                 + " lists)"));
         request.notes()

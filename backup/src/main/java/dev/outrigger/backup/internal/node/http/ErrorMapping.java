@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node.http;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
@@ -118,7 +118,7 @@ public final class ErrorMapping {
 
     private static Problem answer(IOException e) {
         String sentence =
-                e instanceof ArchivedObjectsException archived ? archived.describeAll() : Repositories.describe(e);
+                e instanceof ArchivedObjectsException archived ? archived.describeAll() : RepositoryFactory.describe(e);
         return switch (e instanceof StoreException store ? store.kind() : Kind.WAIT) {
             case WAIT -> Problem.busy(sentence, RETRY_SECONDS);
             case REFUSED, DAMAGED -> Problem.of(502, sentence);

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing.Listing;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.Location;
 import java.time.Duration;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class ListingCache {
 
     static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-    private final Repositories repositories;
+    private final RepositoryFactory repositories;
     private final LongSupplier nanoTime;
     private final Map<Location, Kept> kept = new ConcurrentHashMap<>();
 
@@ -35,7 +35,7 @@ final class ListingCache {
     /** @param ownWrites the number of this node's writes to the location before the listing began */
     private record Kept(Listing listing, int limit, long ownWrites, long endedAt) {}
 
-    ListingCache(Repositories repositories, LongSupplier nanoTime) {
+    ListingCache(RepositoryFactory repositories, LongSupplier nanoTime) {
         this.repositories = repositories;
         this.nanoTime = nanoTime;
     }

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePreview;
 import dev.outrigger.backup.internal.operation.restore.RestoreRequest;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
@@ -45,7 +45,7 @@ public final class RestoreRoutes {
             .optional("restored_bytes", JsonSchema.integer())
             .optional("usable_bytes", JsonSchema.integer().nullable())
             .optional("estimated_seconds", JsonSchema.integer().nullable())
-            .optional("warnings", DestructiveRequest.WARNINGS)
+            .optional("warnings", DestructiveRequestTypoCheck.WARNINGS)
             .named("RestoreOrdered");
 
     private static final JsonSchema DRY_RUN = JsonSchema.enumOf("files", "metadata", "data", "true", "false");
@@ -70,7 +70,10 @@ public final class RestoreRoutes {
                             + " Warnings also name the files that backups leave out and that the restore would delete with the replaced table.")
             .responses(200, "The dry run found no problem.", Response.JSON, OUTCOME)
             .responses(202, "The job is accepted.", Response.JSON, OUTCOME)
-            .error(400, DestructiveRequest.REFUSED + " This status is also returned if a table is not in the backup.")
+            .error(
+                    400,
+                    DestructiveRequestTypoCheck.REFUSED
+                            + " This status is also returned if a table is not in the backup.")
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(409, "A table exists or is in use, or the backup is being deleted, or is archived.")
@@ -104,7 +107,7 @@ public final class RestoreRoutes {
     }
 
     private Response restore(Request request) throws Exception {
-        DestructiveRequest checked = DestructiveRequest.of(request, OPERATION);
+        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, OPERATION);
         Optional<DryRunDepth> depth = checked.depth();
         RestoreRequest restore = ErrorMapping.parse(() -> read(BackupRequestBody.object(request)));
         jobResponse.requireAccepting();
@@ -121,7 +124,8 @@ public final class RestoreRoutes {
                 checked.withWarnings(submitted.warnings())::writeWarnings);
     }
 
-    private Response dryRun(RestoreRequest restore, DryRunDepth depth, DestructiveRequest checked) throws Exception {
+    private Response dryRun(RestoreRequest restore, DryRunDepth depth, DestructiveRequestTypoCheck checked)
+            throws Exception {
         RestoreService.CheckedRestore found = service.dryRun(restore, depth);
         RestorePreview preview = found.preview();
         OptionalLong usable = preview.usableBytes();
@@ -159,7 +163,7 @@ public final class RestoreRoutes {
         }
         return new RestoreRequest(
                 BackupId.ofClient(body.string("backup_id")),
-                Repositories.parseLocation(body.string("location")),
+                RepositoryFactory.parseLocation(body.string("location")),
                 tables,
                 mode,
                 renamed(body));

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.context.BackgroundCall;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -26,7 +26,7 @@ final class SublocationSearchLimiter {
     /** The status page accepts older results, since it can be open for weeks. */
     static final Duration CACHED_REUSE = Duration.ofMinutes(10);
 
-    private final Repositories repositories;
+    private final RepositoryFactory repositories;
     private final LongSupplier nanoTime;
     private final Executor threads;
 
@@ -35,7 +35,7 @@ final class SublocationSearchLimiter {
 
     private record Search(BackgroundCall<SublocationsWithBackups> call, long begunAt) {}
 
-    SublocationSearchLimiter(Repositories repositories, LongSupplier nanoTime, Executor threads) {
+    SublocationSearchLimiter(RepositoryFactory repositories, LongSupplier nanoTime, Executor threads) {
         this.repositories = repositories;
         this.nanoTime = nanoTime;
         this.threads = threads;

@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ChangeRecord;
 import dev.outrigger.backup.internal.repository.ChangeRecords;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.CopyBeforeChange;
 import dev.outrigger.backup.internal.repository.retention.TableChangeRecords;
 import dev.outrigger.text.Excerpt;
@@ -104,12 +104,12 @@ final class ChangedFileProblems {
         return "Check the disk and the files of table " + table.name() + " that " + listRequest()
                 + " lists. If they are damaged, get them back from a replica or an earlier backup."
                 + " If the host has changed them, it must not declare them immutable. Then make a new backup, and send "
-                + Repositories.withLocation(removal, repository.location()) + "&version=" + table.version()
+                + RepositoryFactory.withLocation(removal, repository.location()) + "&version=" + table.version()
                 + ". That lets retention delete the earlier backups, which may have the only sound copy."
                 + " Until then, each backup reads the whole table";
     }
 
     private String listRequest() {
-        return Repositories.withLocation(context.request("GET", "/changed-files"), repository.location());
+        return RepositoryFactory.withLocation(context.request("GET", "/changed-files"), repository.location());
     }
 }

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.Retention;
@@ -122,9 +122,9 @@ final class LocationProblemScan {
             found.add(new UpkeepProblem(
                     "Backup " + id + " at " + location + " is damaged, and no newer backup has " + what,
                     "Back up all tables to that location, and send "
-                            + Repositories.withLocation(context.request("PUT", "/dropped-tables/TABLE"), location)
+                            + RepositoryFactory.withLocation(context.request("PUT", "/dropped-tables/TABLE"), location)
                             + " for each one that is gone on purpose. "
-                            + Repositories.withLocation(context.request("GET", "/backups/" + id), location)
+                            + RepositoryFactory.withLocation(context.request("GET", "/backups/" + id), location)
                             + " names the damaged files; if you have repaired them, verify that backup again"));
         });
     }

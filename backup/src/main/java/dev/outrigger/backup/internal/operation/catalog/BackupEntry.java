@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.operation.catalog;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
@@ -97,7 +97,7 @@ public record BackupEntry(
         return contents.map(BackupContents::tables).orElse(List.of());
     }
 
-    public Optional<Product> product() {
+    public Optional<HostProduct> product() {
         return contents.map(BackupContents::product);
     }
 

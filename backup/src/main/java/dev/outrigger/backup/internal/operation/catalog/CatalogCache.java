@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.catalog;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.repository.VersionMap;
+import dev.outrigger.backup.internal.repository.ObjectVersionMap;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -30,8 +30,9 @@ public final class CatalogCache {
     private static final int MAX_BYTES = 16 * 1024 * 1024;
     private static final int SHARED_TABLES_BYTES = 100;
 
-    private final VersionMap timestamps = new VersionMap(); // in nanoseconds
-    private final Map<VersionMap.Key, CachedBackup> backups = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
+    private final ObjectVersionMap timestamps = new ObjectVersionMap(); // in nanoseconds
+    private final Map<ObjectVersionMap.Key, CachedBackup> backups =
+            new LinkedHashMap<>(16, 0.75f, true); // guarded by this
     private final Map<String, SharedTables> tables = new HashMap<>(); // guarded by this
     private long bytes; // guarded by this
 
@@ -47,28 +48,28 @@ public final class CatalogCache {
     }
 
     /** Returns when a backup was started, {@link #TOMBSTONE} or {@link #CORRUPT}, if that is known. */
-    Optional<Instant> timestamp(VersionMap.Key manifest) {
+    Optional<Instant> timestamp(ObjectVersionMap.Key manifest) {
         long nanos = timestamps.get(manifest).orElse(UNKNOWN);
         return nanos == UNKNOWN ? Optional.empty() : Optional.of(Instant.EPOCH.plusNanos(nanos));
     }
 
-    void putTimestamp(VersionMap.Key manifest, Instant timestamp) {
+    void putTimestamp(ObjectVersionMap.Key manifest, Instant timestamp) {
         // A timestamp that is wrong by centuries does not fit, so its manifest is read each time.
         if (!timestamp.isBefore(CORRUPT) && !timestamp.isAfter(TOMBSTONE)) {
             timestamps.put(manifest, timestamp.getEpochSecond() * NANOS_PER_SECOND + timestamp.getNano());
         }
     }
 
-    void forgetTimestamp(VersionMap.Key manifest) {
+    void forgetTimestamp(ObjectVersionMap.Key manifest) {
         timestamps.put(manifest, UNKNOWN);
     }
 
-    synchronized Optional<CachedBackup> find(VersionMap.Key manifest) {
+    synchronized Optional<CachedBackup> find(ObjectVersionMap.Key manifest) {
         return Optional.ofNullable(backups.get(manifest));
     }
 
     /** Caches a backup. Returns an equal one, which shares its tables with others. */
-    synchronized CachedBackup put(VersionMap.Key manifest, CachedBackup backup) {
+    synchronized CachedBackup put(ObjectVersionMap.Key manifest, CachedBackup backup) {
         SharedTables shared = tables.computeIfAbsent(backup.tables(), SharedTables::new);
         bytes += backup.bytes() + (shared.backups++ == 0 ? SHARED_TABLES_BYTES + shared.packed.length() : 0);
         CachedBackup cached = backup.sharing(shared.packed);

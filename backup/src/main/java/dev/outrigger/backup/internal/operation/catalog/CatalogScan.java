@@ -10,9 +10,9 @@ import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestNam
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.ObjectVersionMap;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -100,7 +100,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     record Listed(
             BackupId id,
             StoredObject manifest,
-            VersionMap.Key key,
+            ObjectVersionMap.Key key,
             List<MarkerName> restores,
             VerificationHistory results) {
 
@@ -201,10 +201,10 @@ final class CatalogScan implements BackupRepository.Visitor {
     }
 
     /** Returns the cache key. A failed verification changes it, since tables or the manifest may be damaged without a new object version. */
-    private VersionMap.Key key(StoredObject manifest, List<VerificationRecordName> results) {
+    private ObjectVersionMap.Key key(StoredObject manifest, List<VerificationRecordName> results) {
         StringBuilder scope = new StringBuilder(location);
         results.stream().filter(name -> !name.outcome().isFine()).forEach(name -> scope.append(name.file()));
-        return VersionMap.Key.of(scope.toString(), manifest);
+        return ObjectVersionMap.Key.of(scope.toString(), manifest);
     }
 
     private void add(Listed listed) throws IOException {
@@ -283,7 +283,7 @@ final class CatalogScan implements BackupRepository.Visitor {
             failures.incrementAndGet();
             lastFailure.set(e);
             cache.forgetTimestamp(listed.key());
-            return Optional.of(withoutManifest(listed, Optional.of(Repositories.describe(e))));
+            return Optional.of(withoutManifest(listed, Optional.of(RepositoryFactory.describe(e))));
         }
         if (manifest.isEmpty()) {
             return Optional.empty();

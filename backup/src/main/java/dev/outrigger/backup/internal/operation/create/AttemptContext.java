@@ -6,8 +6,8 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.series.BaseCache;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
+import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public record AttemptContext(
         BackupRepository repository,
         BackupLock lock,
         CrossAttemptState snapshots,
-        BaseCache baseCache,
+        SeriesBasesCache baseCache,
         BackupSizeReporter size,
         JobControl control) {
 
@@ -41,8 +41,8 @@ public record AttemptContext(
 
     /** Returns the earlier shards whose pieces the backup can reuse; empty for a full backup. The first call lists the series. */
     Optional<SeriesBases> bases() throws IOException {
-        Optional<BaseCache.Key> key = series().map(series ->
-                new BaseCache.Key(repository.location(), new SeriesMarkName.Member(series, request.id()), id()));
+        Optional<SeriesBasesCache.Key> key = series().map(series ->
+                new SeriesBasesCache.Key(repository.location(), new SeriesMarkName.Member(series, request.id()), id()));
         return key.isEmpty() ? Optional.empty() : Optional.of(baseCache.get(key.get(), repository, context, control));
     }
 

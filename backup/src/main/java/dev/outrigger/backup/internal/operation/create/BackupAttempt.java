@@ -18,9 +18,9 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
-import dev.outrigger.backup.internal.repository.ParallelStep;
+import dev.outrigger.backup.internal.repository.ParallelRequest;
 import dev.outrigger.backup.internal.repository.WriterIndex;
-import dev.outrigger.backup.internal.repository.series.BaseCache;
+import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -154,7 +154,7 @@ public final class BackupAttempt {
 
     private BackupOutcome writeLocked(BackupLock lock, List<WriterIndexEntry> index)
             throws IOException, BackupConflictException {
-        try (BaseCache bases = new BaseCache(false)) {
+        try (SeriesBasesCache bases = new SeriesBasesCache(false)) {
             repository.index().add(context.writer(), lock.sequence(), request.id());
             AttemptContext attempt = new AttemptContext(
                     context, request, repository, lock, snapshots, bases, new BackupSizeReporter(control), control);
@@ -234,9 +234,9 @@ public final class BackupAttempt {
             return repository.index().entries(context.writer());
         }
         List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
-        ParallelStep<List<WriterIndexEntry>> index =
-                new ParallelStep<>(() -> repository.index().entries(context.writer()));
-        ParallelStep<Optional<BackupLockRecord>> lock = new ParallelStep<>(this::ownLock);
+        ParallelRequest<List<WriterIndexEntry>> index =
+                new ParallelRequest<>(() -> repository.index().entries(context.writer()));
+        ParallelRequest<Optional<BackupLockRecord>> lock = new ParallelRequest<>(this::ownLock);
         repository.requests().all(index, lock);
         Optional<String> refusal = guard.get().refusal(request, repository, members, index.get(), lock.get());
         if (refusal.isPresent()) {

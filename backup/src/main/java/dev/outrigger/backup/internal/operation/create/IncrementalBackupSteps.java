@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
-import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.series.PieceSweep;
 import dev.outrigger.backup.internal.repository.series.SeriesChoice;
@@ -71,7 +71,7 @@ final class IncrementalBackupSteps {
                 index);
         Optional<SeriesId> suspect = choice.withLostFile();
         if (suspect.isPresent()) {
-            new ResultWriter(attempt.context(), repository, attempt.control())
+            new VerificationRecorder(attempt.context(), repository, attempt.control())
                     .recordInSeries(suspect.get(), Damage.of(Damage.Kind.MISSING, "a membership file is missing"));
         }
         return Optional.of(chosen);

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.CurrentJob;
+import dev.outrigger.backup.internal.context.CurrentJobStopSignal;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.TableLayout;
@@ -46,8 +46,8 @@ public final class LocalTableWriter implements TableWriter {
     @Override
     public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running)
             throws Exception {
-        Optional<OpenTable> open =
-                CurrentJob.call(attempt.control(), () -> attempt.snapshots().open(table, attempt.context()));
+        Optional<OpenTable> open = CurrentJobStopSignal.call(
+                attempt.control(), () -> attempt.snapshots().open(table, attempt.context()));
         if (open.isEmpty()) {
             return Optional.of(ManifestTable.failed(table, TableWriter.noSuchTable(table)));
         }

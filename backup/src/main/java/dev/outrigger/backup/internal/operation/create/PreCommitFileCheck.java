@@ -5,9 +5,9 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelStep;
+import dev.outrigger.backup.internal.repository.ParallelRequest;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
 import dev.outrigger.backup.internal.repository.pieces.PreCommitPieceCheck;
 import dev.outrigger.backup.internal.repository.series.Series;
@@ -68,8 +68,8 @@ final class PreCommitFileCheck {
         attempt.writtenObjects().all().forEach(file -> (names.contains(file.name()) ? lists : others).add(file));
         boolean areListsRead = true;
         try (PieceListing listing = new PieceListing(attempt.context().pieces().spoolDirectory())) {
-            ParallelStep<Boolean> hasEnded = new ParallelStep<>(() -> repository.hasEnded(series));
-            ParallelStep<List<Optional<Protection>>> found = new ParallelStep<>(() -> lookUp(others));
+            ParallelRequest<Boolean> hasEnded = new ParallelRequest<>(() -> repository.hasEnded(series));
+            ParallelRequest<List<Optional<Protection>>> found = new ParallelRequest<>(() -> lookUp(others));
             repository
                     .requests()
                     .all(hasEnded, found, () -> repository.pieces().listAll(series, listing, attempt.control()));
@@ -101,7 +101,8 @@ final class PreCommitFileCheck {
         for (int i = 0; i < shards.size(); i++) {
             if (found.get(i).isPresent()) {
                 Damage damage = found.get(i).get();
-                new ResultWriter(attempt.context(), repository, attempt.control()).recordInSeries(series, damage);
+                new VerificationRecorder(attempt.context(), repository, attempt.control())
+                        .recordInSeries(series, damage);
                 if (damage.piece()
                         .filter(piece ->
                                 !piece.writer().equals(attempt.request().id()))

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.knownfiles.KnownShardUpdate;
 import dev.outrigger.backup.internal.disk.FileIdentity;
 import dev.outrigger.backup.internal.disk.ImmutableFile;
-import dev.outrigger.backup.internal.format.archive.FileSkipping;
+import dev.outrigger.backup.internal.format.archive.KnownFileSkipping;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.repository.pieces.PieceWriter;
 import dev.outrigger.backup.spi.ShardFile;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Decides for each file of a shard whether it is skipped, and compares the known files that are read. Any doubt means reading the file. The rules are
  * in the description of the package {@code knownfiles}. Used by one thread, once.
  */
-final class ShardFileSkipping implements FileSkipping {
+final class ShardFileSkipping implements KnownFileSkipping {
 
     private final TableFileSkipping table;
     private final int shard;

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.SeriesId;
-import dev.outrigger.backup.internal.operation.verify.ResultWriter;
+import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.pieces.PieceWorkers;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class ShardWorkers implements AutoCloseable {
         if (!recordsDamage.getAndSet(true)) {
             boolean isRecorded = false;
             try {
-                if (!new ResultWriter(context, repository, control).recordInSeries(series, damage)) {
+                if (!new VerificationRecorder(context, repository, control).recordInSeries(series, damage)) {
                     // This backup uploads the lost data again, so no later one would meet the damage.
                     repository.endSeries(series);
                 }

@@ -78,7 +78,7 @@ public final class BackupDeletion {
     public void begin(BackupId id, boolean last) throws IOException, RejectedRequestException {
         if (exists(id)) {
             Check check = last ? Check.NONE : () -> new LastCopyCheck(context, repository, Set.of()).require(id);
-            BackupMarker marker = newMarker(id, DeletionReasons.ofRequest(last));
+            BackupMarker marker = newMarker(id, DeletedByText.ofRequest(last));
             markers.decideDeletion(marker, check);
             complete(id, marker);
         }
@@ -89,7 +89,7 @@ public final class BackupDeletion {
      * the names at the location once, not for each backup.
      *
      * @param backups of the writer, from which the ids were chosen; empty to delete even the last good copy of a table
-     * @param by one of the {@link DeletionReasons}
+     * @param by one of the {@link DeletedByText}
      * @param rejected receives the backups that stay, with the reason
      * @return the backups that were deleted
      */
@@ -161,7 +161,7 @@ public final class BackupDeletion {
     /** Counts the files and pieces that a deletion of a backup would remove. Changes nothing. */
     public CleanupResult dryRun(BackupId id, JobControl control) throws IOException {
         BackupRepository unchanged = repository.dryRun();
-        BackupRemoval report = new BackupRemoval(context, unchanged, control, SweepReadPolicy.ALWAYS);
+        RemovalTally report = new RemovalTally(context, unchanged, control, SweepReadPolicy.ALWAYS);
         Optional<Manifest> manifest;
         try {
             manifest = repository.manifests().readOrMalformed(id);
@@ -235,7 +235,7 @@ public final class BackupDeletion {
     public CleanupResult finish(
             List<BackupId> ids, Optional<SeriesId> series, SweepReadPolicy reading, JobControl control)
             throws IOException {
-        BackupRemoval report = new BackupRemoval(context, repository, control, reading);
+        RemovalTally report = new RemovalTally(context, repository, control, reading);
         series.ifPresent(report::alsoSweep);
         ManifestBatchReader manifests = repository.listedManifests();
         for (int from = 0; from < ids.size(); from += MAX_AT_ONCE) {
@@ -254,7 +254,7 @@ public final class BackupDeletion {
 
     /** Removes the files of the deleted backups in a batch, and returns their tombstones. */
     private static List<Manifest> removeFiles(
-            List<ManifestBatchReader.Result> batch, JobControl control, BackupRemoval report) throws IOException {
+            List<ManifestBatchReader.Result> batch, JobControl control, RemovalTally report) throws IOException {
         List<Manifest> tombstones = batch.stream()
                 .flatMap(read -> report.readable(read).stream())
                 .filter(manifest -> manifest.status() == ManifestStatus.DELETING)
@@ -271,7 +271,7 @@ public final class BackupDeletion {
     }
 
     /** Removes the verification results and markers of deleted backups without files, and then the lists of their files. */
-    void finish(Map<BackupId, Optional<TombstoneDetails>> withoutFiles, BackupRemoval report) throws IOException {
+    void finish(Map<BackupId, Optional<TombstoneDetails>> withoutFiles, RemovalTally report) throws IOException {
         RecordFiles records = repository.records();
         Map<BackupId, List<BackupRecordName>> names =
                 records.list(BackupRecordName.class, Set.copyOf(withoutFiles.keySet())).stream()

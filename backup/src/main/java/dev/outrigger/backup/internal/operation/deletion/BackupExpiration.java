@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
@@ -139,7 +139,7 @@ public final class BackupExpiration {
         List<BackupId> deleted = delete(
                 deletes ? expired(rule, backups) : List.of(),
                 Optional.of(writerBackups),
-                rule.map(DeletionReasons::of).orElse(""));
+                rule.map(DeletedByText::of).orElse(""));
         backups.stream()
                 .filter(backup -> !deleted.contains(backup.id()))
                 .forEach(backup -> remaining.add(context.writer(), backup));
@@ -207,7 +207,7 @@ public final class BackupExpiration {
         List<BackupId> deleted = delete(
                 selected,
                 selection.last() ? Optional.empty() : Optional.of(writerBackups),
-                DeletionReasons.of(selection));
+                DeletedByText.of(selection));
         removeEntries(selection.writer(), newestFirst, Set.copyOf(deleted));
         writerBackups.removeUnusedDeclarations(Set.copyOf(deleted));
         return deleted;
@@ -251,7 +251,7 @@ public final class BackupExpiration {
     private void reportUnreadBackups(Exception reason) {
         skipped = Optional.of("No retention rule deletes a backup now, since the backups of writer " + context.writer()
                 + " cannot all be read. "
-                + (reason instanceof IOException failure ? Repositories.describe(failure) : reason.getMessage()));
+                + (reason instanceof IOException failure ? RepositoryFactory.describe(failure) : reason.getMessage()));
         skipped.ifPresent(control::log);
         LOG.warn(
                 "No retention rule deletes a backup now, since the backups of writer {} cannot all be read",
@@ -297,7 +297,7 @@ public final class BackupExpiration {
      * Deletes backups, unless they are in use or have become last copies.
      *
      * @param backups of the writer, if the last copies of tables must stay
-     * @param by one of the {@link DeletionReasons}
+     * @param by one of the {@link DeletedByText}
      * @return the deleted backups
      */
     private List<BackupId> delete(List<BackupId> ids, Optional<WriterBackups> backups, String by) throws IOException {

@@ -130,7 +130,7 @@ public final class LocationCleanup {
 
         private final Optional<BackupId> givenUp;
         private final Set<BackupId> expired;
-        private final BackupRemoval report;
+        private final RemovalTally report;
         private final OrphanFinder owners =
                 new OrphanFinder(repository, context.newToken().hashCode());
         private final Set<BackupId> locked = new HashSet<>();
@@ -142,7 +142,7 @@ public final class LocationCleanup {
         Run(Optional<BackupId> givenUp, Set<BackupId> expired, SweepReadPolicy reading) {
             this.givenUp = givenUp;
             this.expired = expired;
-            this.report = new BackupRemoval(context, repository, control, reading);
+            this.report = new RemovalTally(context, repository, control, reading);
         }
 
         CleanupResult result() throws IOException {
@@ -205,8 +205,7 @@ public final class LocationCleanup {
             if (decided.isPresent() || lock.isEmpty() || !isStale(lock.get())) {
                 return decided;
             }
-            String by =
-                    givenUp.equals(Optional.of(id)) ? DeletionReasons.UNFINISHED_REQUEST : DeletionReasons.ENDED_JOB;
+            String by = givenUp.equals(Optional.of(id)) ? DeletedByText.UNFINISHED_REQUEST : DeletedByText.ENDED_JOB;
             Manifest tombstone = repository.commitOf(id, context).abort(by);
             if (tombstone.status() == ManifestStatus.ABORTED) {
                 new DeletionLog(repository).aborted(tombstone);
@@ -254,7 +253,7 @@ public final class LocationCleanup {
                         "its lock is unreadable, so only a DELETE of the backup with unfinished=true removes them");
                 return false;
             }
-            Optional<LostWriter> lost = LostWriter.find(context, repository, jobs, lock);
+            Optional<AbandonedBackupWriter> lost = AbandonedBackupWriter.find(context, repository, jobs, lock);
             if (lost.isPresent()) {
                 String reason = lost.get().evidence() + ". " + lost.get().remedy();
                 report.leftAlone(lock.id(), reason);

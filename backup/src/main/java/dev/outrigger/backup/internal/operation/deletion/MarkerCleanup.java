@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.format.names.MarkerName.Kind;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -128,7 +128,7 @@ public final class MarkerCleanup {
                         restore.name().key(),
                         restore.node(),
                         begun,
-                        Repositories.withLocation(context.request("DELETE", path), repository.location()));
+                        RepositoryFactory.withLocation(context.request("DELETE", path), repository.location()));
             }
             longest = age.compareTo(longest) > 0 ? age : longest;
         }

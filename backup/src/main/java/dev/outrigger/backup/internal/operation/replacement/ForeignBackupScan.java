@@ -206,7 +206,7 @@ final class ForeignBackupScan {
                         unreadable.get(unreadable.size() - 1).id(),
                         Instant.EPOCH,
                         true,
-                        NeededTables.NONE,
+                        LostNodeTables.NONE,
                         hold)
                 : new NoticeCause(
                         location,

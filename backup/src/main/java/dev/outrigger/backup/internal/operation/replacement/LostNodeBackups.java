@@ -50,14 +50,14 @@ final class LostNodeBackups {
     }
 
     /** Returns the tables that the lost node last had, according to the backups that {@code counts} accepts. */
-    NeededTables needed(Predicate<BackupEntry> counts) {
+    LostNodeTables needed(Predicate<BackupEntry> counts) {
         List<BackupEntry> real = newestFirst.stream()
                 .filter(counts)
                 .filter(backup -> doubt(backup) != Doubt.NEW_DATA)
                 .toList();
         return real.isEmpty()
-                ? NeededTables.NONE
-                : new NeededTables(
+                ? LostNodeTables.NONE
+                : new LostNodeTables(
                         Set.copyOf(lastTables(real).missingIn(Set.of())),
                         real.get(0).time());
     }

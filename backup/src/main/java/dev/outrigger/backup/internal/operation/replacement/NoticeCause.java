@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param hold the sequence number of the hold that the node has placed for this notice cause
  */
 record NoticeCause(
-        Location location, BackupId backup, Instant time, boolean isOlder, NeededTables needed, Optional<Long> hold) {
+        Location location, BackupId backup, Instant time, boolean isOlder, LostNodeTables needed, Optional<Long> hold) {
 
     NoticeCause withHold(long sequence) {
         return new NoticeCause(location, backup, time, isOlder, needed, Optional.of(sequence));
@@ -40,7 +40,7 @@ record NoticeCause(
                 new BackupId(json.string("backup_id")),
                 Instant.parse(json.string("time")),
                 json.optionalBoolean("older").orElse(false),
-                new NeededTables(
+                new LostNodeTables(
                         JsonSets.parse(json, "tables", TableName::new), Instant.parse(json.string("tables_at"))),
                 json.optionalLong("hold").stream().boxed().findFirst());
     }

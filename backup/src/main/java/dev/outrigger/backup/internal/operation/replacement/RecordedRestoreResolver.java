@@ -65,7 +65,7 @@ final class RecordedRestoreResolver {
                 ? Holds.read(repository, writer).readOpen()
                 : new TreeSet<>();
         Predicate<BackupEntry> isLost = backup -> data.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
-        RestoreVerdict verdict = RestoreVerdict.of(repository, writer, restored, isLost, data.record());
+        RestoreCompleteness verdict = RestoreCompleteness.of(repository, writer, restored, isLost, data.record());
         Predicate<RecordedRestore> isReal = each ->
                 restored.containsKey(each) ? verdict.real().contains(restored.get(each)) : each.status() == Status.REAL;
 
@@ -92,7 +92,7 @@ final class RecordedRestoreResolver {
         Set<TableName> back = record.restoredTables(isReal);
         Instant wholeAt = latest(real.stream().filter(BackupEntry::hasAllTables).map(BackupEntry::time));
         if (back.isEmpty()
-                || !(reviewed.containsAll(locations) || real.stream().anyMatch(RestoreVerdict::mayHaveAllTables))
+                || !(reviewed.containsAll(locations) || real.stream().anyMatch(RestoreCompleteness::mayHaveAllTables))
                 || !record.noticeCauses.values().stream()
                         .allMatch(seen ->
                                 seen.location().equals(source) || seen.needed().areBack(back, wholeAt))) {

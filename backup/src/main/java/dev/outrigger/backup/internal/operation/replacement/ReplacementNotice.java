@@ -52,10 +52,10 @@ public record ReplacementNotice(
 
     /** Returns empty if nothing was found. */
     static Optional<ReplacementNotice> of(
-            LineageTracker data, List<SuggestedBackup> ofOwn, List<OlderBackups> listed, BackupContext context) {
+            LineageTracker data, List<SuggestedBackup> ofOwn, List<PreexistingBackups> listed, BackupContext context) {
         Doubt doubt = data.doubt();
         WriterName own = context.writer();
-        List<OlderBackups> found = doubt == Doubt.OTHER_DATA ? List.of() : listed;
+        List<PreexistingBackups> found = doubt == Doubt.OTHER_DATA ? List.of() : listed;
         Instant since = data.awaitingRestore()
                 .filter(any -> doubt != Doubt.OTHER_DATA)
                 .map(ReplacementState::since)
@@ -81,7 +81,7 @@ public record ReplacementNotice(
                 .limit(MAX_BACKUPS)
                 .sorted(largestFirst)
                 .toList();
-        int unreadable = found.stream().mapToInt(OlderBackups::unreadable).sum();
+        int unreadable = found.stream().mapToInt(PreexistingBackups::unreadable).sum();
         long more = writers(all) - writers(shown);
         boolean hasOwn = doubt != Doubt.NONE;
         return all.isEmpty() && unreadable == 0 && !hasOwn

@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -46,7 +46,7 @@ public final class ReplacementSearch {
     private final LineageTracker data;
     private final Catalog catalog;
     private final BackupContext context;
-    private final Repositories repositories;
+    private final RepositoryFactory repositories;
     private final List<Search> searches;
     private final AtomicReference<Optional<Doubt>> logged = new AtomicReference<>(Optional.empty());
 
@@ -60,7 +60,7 @@ public final class ReplacementSearch {
 
     /** Starts nothing. */
     public ReplacementSearch(
-            ReplacementService replacement, BackupContext context, Repositories repositories, Catalog catalog) {
+            ReplacementService replacement, BackupContext context, RepositoryFactory repositories, Catalog catalog) {
         this.data = replacement.data();
         this.catalog = catalog;
         this.replacement = replacement;
@@ -71,7 +71,7 @@ public final class ReplacementSearch {
 
     /** Returns the replacement notice, based on the locations that have been searched so far. */
     public Optional<ReplacementNotice> notice() {
-        List<OlderBackups> listed = searches.stream()
+        List<PreexistingBackups> listed = searches.stream()
                 .filter(search -> search.state().isPresent())
                 .flatMap(search -> search.found.stream())
                 .toList();
@@ -166,7 +166,7 @@ public final class ReplacementSearch {
         /** Why the search has no result yet, in words that follow "The location X". */
         private volatile Optional<String> doubt = Optional.of("is being searched");
 
-        private volatile Optional<OlderBackups> found = Optional.empty();
+        private volatile Optional<PreexistingBackups> found = Optional.empty();
 
         private volatile long listedAt = now() - QUIET.toNanos();
         private volatile long pause;
@@ -221,7 +221,7 @@ public final class ReplacementSearch {
 
         private static String reason(Throwable failure) {
             if (failure instanceof IOException io) {
-                return ". " + Repositories.describe(io);
+                return ". " + RepositoryFactory.describe(io);
             }
             return failure instanceof RejectedRequestException
                     ? ". " + failure.getMessage()
@@ -244,12 +244,12 @@ public final class ReplacementSearch {
         }
 
         private void listAll(BackupRepository repository) throws IOException, RejectedRequestException {
-            OlderBackups older = OlderBackups.find(catalog, repository, context, data);
+            PreexistingBackups older = PreexistingBackups.find(catalog, repository, context, data);
             if (older.own().isPresent() && data.record().noticeCause(location).isEmpty()) {
                 BackupEntry own = older.own().get();
                 data.change(next -> next.noticeCauses.putIfAbsent(
                         location,
-                        new NoticeCause(location, own.id(), own.time(), true, NeededTables.NONE, Optional.empty())));
+                        new NoticeCause(location, own.id(), own.time(), true, LostNodeTables.NONE, Optional.empty())));
                 replacement.review(repository, false);
             }
             found = Optional.of(older);

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
@@ -38,7 +38,7 @@ public final class ReplacementService {
     private final LineageTracker data;
     private final SharedLineage cluster;
     private final BackupContext context;
-    private final Repositories repositories;
+    private final RepositoryFactory repositories;
     private final RecordedRestoreResolver recordedRestores;
     private final Map<Location, ForeignBackupScan> reviews = new LinkedHashMap<>();
 
@@ -55,7 +55,7 @@ public final class ReplacementService {
             LineageTracker data,
             SharedLineage cluster,
             BackupContext context,
-            Repositories repositories,
+            RepositoryFactory repositories,
             Set<Location> locations,
             Predicate<Location> onlyRead) {
         this.data = data;

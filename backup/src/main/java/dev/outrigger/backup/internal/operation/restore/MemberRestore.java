@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
@@ -139,7 +139,7 @@ public final class MemberRestore {
     private void stage(RestorePlan plan, PlannedTable table, Set<Integer> local, JobControl control) throws Exception {
         Staging key = new Staging(plan.restore(), table.target());
         requireNoExistingTable(plan, table);
-        try (BackupRepository opened = Repositories.open(repositories, plan.location(), control)) {
+        try (BackupRepository opened = RepositoryFactory.open(repositories, plan.location(), control)) {
             OpenBackupCache.OpenBackup backup = backups.of(plan, opened);
             ManifestTable source = Optional.ofNullable(backup.tables().get(table.source()))
                     .orElseThrow(() -> RestoreSource.gone(plan));
@@ -427,7 +427,7 @@ public final class MemberRestore {
 
     /** Downloads the shards that the host has lost since the last process staged them. */
     private void fetchLostShards(RestorePlan plan, PlannedTable table, JobControl control) throws Exception {
-        try (BackupRepository repository = Repositories.open(repositories, plan.location(), control)) {
+        try (BackupRepository repository = RepositoryFactory.open(repositories, plan.location(), control)) {
             ManifestTable source = source(plan, table, repository);
             Set<Integer> local = table.progress(self).staged();
             fetch(plan, table, missing(plan, table, local, source), source, repository, control, shard -> {});

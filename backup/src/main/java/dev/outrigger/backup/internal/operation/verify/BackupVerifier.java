@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
@@ -82,7 +82,7 @@ public final class BackupVerifier {
             if (e instanceof StoreException failure && (failure.isPermanent() || failure.mayConcernOneObject())) {
                 control.total(0, 0); // The verification reports this failure.
             } else {
-                control.log(Sentences.join("The size of the backups is unknown", Repositories.describe(e)));
+                control.log(Sentences.join("The size of the backups is unknown", RepositoryFactory.describe(e)));
             }
         }
     }
@@ -125,7 +125,7 @@ public final class BackupVerifier {
                     + " has the right hashes, but stays damaged until a node with its private key has verified it.");
             return new Verified(standing.values().iterator().next(), false, true, List.of());
         }
-        ResultWriter writer = new ResultWriter(context, repository, control);
+        VerificationRecorder writer = new VerificationRecorder(context, repository, control);
         if (!result.isFine()) {
             writer.logDamage(result);
         }
@@ -139,7 +139,7 @@ public final class BackupVerifier {
         return new Verified(result, !result.isFine() && !earlier.hasBadResult(), writer.storedAll(), others);
     }
 
-    private List<VerificationResult> share(VerificationResult result, ResultWriter writer) throws IOException {
+    private List<VerificationResult> share(VerificationResult result, VerificationRecorder writer) throws IOException {
         Optional<Manifest> backup = result.outcome() == Outcome.DAMAGED ? readable(result.id()) : Optional.empty();
         if (backup.isEmpty()) {
             return List.of();
@@ -166,7 +166,7 @@ public final class BackupVerifier {
      */
     public boolean recordRestore(Manifest backup, VerificationHistory earlier) throws IOException {
         int files = (int) backup.files().count();
-        ResultWriter writer = new ResultWriter(context, repository, control);
+        VerificationRecorder writer = new VerificationRecorder(context, repository, control);
         writer.store(
                 VerificationResult.of(backup.id(), backup.token(), files, List.of()),
                 Outcome.VERIFIED_BY_RESTORE,
@@ -187,7 +187,7 @@ public final class BackupVerifier {
         }
         String token = backup.get().token();
         List<DamagedFile> found = new ArrayList<>(List.of(new DamagedFile(file, verification.orMissing(file, damage))));
-        ResultWriter writer = new ResultWriter(context, repository, control);
+        VerificationRecorder writer = new VerificationRecorder(context, repository, control);
         List<VerificationResult> results = new ArrayList<>();
         for (VerificationResult affected :
                 writer.share(backup.get(), VerificationResult.of(id, token, 1, found), Optional.empty(), searched)) {

@@ -12,7 +12,7 @@ import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.operation.verify.VerifyAllPlan.Backup;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.StoreException;
@@ -239,7 +239,7 @@ public final class VerifyAll {
                 return;
             }
             failures.add(e);
-            control.log(Sentences.join("Backup " + id + " could not be read", Repositories.describe(e)));
+            control.log(Sentences.join("Backup " + id + " could not be read", RepositoryFactory.describe(e)));
             // Backups share pieces, so any number of them may fail in a row while the store works.
             if (!storeAnswers()) {
                 throwFirst();

@@ -24,7 +24,7 @@ final class BasePieceIndex implements Closeable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final Spool lines;
+    private final SpillingBuffer lines;
     private final BasePieceMemoryLimit limit;
 
     /** The share of the limit that this base holds until it is closed. */
@@ -38,7 +38,7 @@ final class BasePieceIndex implements Closeable {
     /** Creates a base without pieces. */
     BasePieceIndex(Path spoolDirectory, BasePieceMemoryLimit limit) {
         this.limit = limit;
-        this.lines = new Spool(spoolDirectory);
+        this.lines = new SpillingBuffer(spoolDirectory);
     }
 
     /**

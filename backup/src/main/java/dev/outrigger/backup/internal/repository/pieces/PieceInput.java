@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CompressedInput;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
-import dev.outrigger.backup.internal.format.archive.tar.StoredInput;
+import dev.outrigger.backup.internal.format.archive.tar.SingleFileInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class PieceInput extends CompressedInput {
     private PieceReadQueue.@Nullable Opened piece;
 
     /** Null between two pieces. */
-    private @Nullable StoredInput content;
+    private @Nullable SingleFileInput content;
 
     /** Why the next piece could not be opened. */
     private @Nullable IOException failure;
@@ -51,7 +51,7 @@ public final class PieceInput extends CompressedInput {
         }
     }
 
-    private @Nullable StoredInput openNext() throws IOException {
+    private @Nullable SingleFileInput openNext() throws IOException {
         try {
             closePiece();
             piece = queue.next().orElse(null);
@@ -65,7 +65,7 @@ public final class PieceInput extends CompressedInput {
         Piece expected = piece.piece();
         InputStream stored =
                 piece.stored().orElseThrow(() -> new CorruptArchiveException(Damage.missing(expected.name())));
-        return new StoredInput(
+        return new SingleFileInput(
                 stored, decryption, expected.bytes(), expected.sha256().hex());
     }
 

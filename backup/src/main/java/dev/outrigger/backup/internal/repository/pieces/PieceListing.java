@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /**
  * One listing of the pieces of a series, which all shards of a backup share. One request covers 1,000 pieces.
  *
- * <p>A {@link Spool} has a hash of each piece's name, length and version, in the order of the names. The memory has only the first name of
+ * <p>A {@link SpillingBuffer} has a hash of each piece's name, length and version, in the order of the names. The memory has only the first name of
  * each block of hashes. Safe for use by many threads.
  */
 public final class PieceListing implements Closeable {
@@ -27,13 +27,13 @@ public final class PieceListing implements Closeable {
     private static final int BLOCK_BYTES = 512 * HASH_BYTES;
 
     // Guarded by this.
-    private final Spool hashes;
+    private final SpillingBuffer hashes;
     private final NavigableMap<String, Long> blocks = new TreeMap<>();
     private final MessageDigest sha256 = Digests.sha256();
 
     /** Creates a listing without pieces. */
     public PieceListing(Path spoolDirectory) {
-        this.hashes = new Spool(spoolDirectory);
+        this.hashes = new SpillingBuffer(spoolDirectory);
     }
 
     /** Returns the visitor for one listing of objects, ascending by name. */

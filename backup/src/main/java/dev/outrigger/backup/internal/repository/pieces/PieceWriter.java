@@ -48,7 +48,7 @@ public final class PieceWriter implements Closeable {
     private final PieceName first;
     private final BasePieceCheck check;
     private final PieceUploads uploads;
-    private final Spool list;
+    private final SpillingBuffer list;
     private final MessageDigest listHash = Digests.sha256();
     private final Set<PieceGroupId> groups = new LinkedHashSet<>();
 
@@ -79,7 +79,7 @@ public final class PieceWriter implements Closeable {
         this.check = new BasePieceCheck(store, member.id());
         this.uploads =
                 new PieceUploads(store, workers, context.compression().withWorkers(0), recipients, control, first);
-        this.list = new Spool(context.pieces().spoolDirectory());
+        this.list = new SpillingBuffer(context.pieces().spoolDirectory());
         this.buffer = workers.newBuffer();
     }
 

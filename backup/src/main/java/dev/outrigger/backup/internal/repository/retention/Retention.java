@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.TableName;
@@ -118,7 +118,7 @@ public final class Retention {
             }
             Optional<String> untilReleased = backup.copyBeforeChange()
                     .map(copy -> copy.reason() + ". It stays until you remove their records, which "
-                            + Repositories.withLocation(names.adminRequest("GET", "/changed-files"), location)
+                            + RepositoryFactory.withLocation(names.adminRequest("GET", "/changed-files"), location)
                             + " lists")
                     .or(() -> Optional.ofNullable(held.get(backup.id()))
                             .map(reason -> reason
@@ -167,7 +167,7 @@ public final class Retention {
                 .filter(table -> !newerTables.contains(table))
                 .findFirst()
                 .map(table -> ". Newer backups do not have table " + table + ". If it was dropped on purpose: "
-                        + Repositories.withLocation(
+                        + RepositoryFactory.withLocation(
                                 names.adminRequest("PUT", "/dropped-tables/" + table.encoded()), location))
                 .orElse("");
     }

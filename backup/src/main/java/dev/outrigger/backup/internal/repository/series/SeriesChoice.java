@@ -16,7 +16,7 @@ import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ParallelStep;
+import dev.outrigger.backup.internal.repository.ParallelRequest;
 import dev.outrigger.backup.internal.repository.StoredLock;
 import dev.outrigger.backup.store.Expiry;
 import dev.outrigger.backup.store.ObjectStore;
@@ -104,8 +104,8 @@ public final class SeriesChoice {
         }
         SeriesMarkName.Member last =
                 new SeriesMarkName.Member(series.get(), newest.orElseThrow().id());
-        ParallelStep<Optional<ObjectStore.Protection>> member =
-                new ParallelStep<>(() -> repository.pieces().find(last));
+        ParallelRequest<Optional<ObjectStore.Protection>> member =
+                new ParallelRequest<>(() -> repository.pieces().find(last));
         State state = look(series.get(), member);
         Optional<String> reason = whyEnded(state, newest.orElseThrow(), member.get(), length);
         return continueUnless(series.get(), reason.isPresent() ? reason : whyUnsafe(state));
@@ -113,11 +113,11 @@ public final class SeriesChoice {
 
     /** Asks the store about a series, with requests whose number does not depend on its length. */
     private State look(SeriesId series, IoAction meanwhile) throws IOException {
-        ParallelStep<Set<SeriesMarkName.Member>> members =
-                new ParallelStep<>(() -> new Series(repository, series).members());
-        ParallelStep<Boolean> hasMark = new ParallelStep<>(() -> repository.hasEnded(series));
-        ParallelStep<Optional<Instant>> lockedUntil =
-                new ParallelStep<>(() -> repository.lockedUntil(new RepositoryFileName.LockName(id)));
+        ParallelRequest<Set<SeriesMarkName.Member>> members =
+                new ParallelRequest<>(() -> new Series(repository, series).members());
+        ParallelRequest<Boolean> hasMark = new ParallelRequest<>(() -> repository.hasEnded(series));
+        ParallelRequest<Optional<Instant>> lockedUntil =
+                new ParallelRequest<>(() -> repository.lockedUntil(new RepositoryFileName.LockName(id)));
         repository.requests().all(members, meanwhile, hasMark, lockedUntil);
         Set<BackupId> ids =
                 members.get().stream().map(SeriesMarkName.Member::id).collect(Collectors.toSet());
@@ -232,7 +232,7 @@ public final class SeriesChoice {
                         "The unfinished backup " + name + " keeps the unused data of its series from being removed,"
                                 + " so this backup begins a new series. Unless another process is still writing " + name
                                 + ", send "
-                                + new IdleWriterCheck(repository, member.id()).abortRequest(context));
+                                + new AbandonedBackupCheck(repository, member.id()).abortRequest(context));
                 return Optional.of("has the unfinished backup " + name + ", which may never end");
             }
         }
@@ -251,7 +251,7 @@ public final class SeriesChoice {
         // The lock file of this backup was just written, so it tells the current time of the store.
         Optional<Instant> now = repository.modifiedAt(new RepositoryFileName.LockName(id));
         return now.isPresent()
-                && new IdleWriterCheck(repository, member.id())
+                && new AbandonedBackupCheck(repository, member.id())
                         .since(Optional.of(member.series()), now.get())
                         .isPresent();
     }

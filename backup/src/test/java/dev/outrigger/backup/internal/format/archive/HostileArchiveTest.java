@@ -529,7 +529,7 @@ class HostileArchiveTest {
     @Test
     void anArchiveWithoutItsLastEntryIsRefused() throws Exception {
         byte[] good = TarBuilder.checksums("{\"crc32c\":[\"90f599e3\"]}");
-        byte[] directory = TarBuilder.header(Checksums.ENTRY_NAME + "/", '5', 0);
+        byte[] directory = TarBuilder.header(FileListChecksums.ENTRY_NAME + "/", '5', 0);
 
         assertRejected(new TarBuilder().file("a", "1").last(new byte[0]), "the archive does not end with");
         assertRejected(
@@ -544,7 +544,7 @@ class HostileArchiveTest {
 
     @Test
     void aLastEntryThatIsTooLargeIsRefusedBeforeItIsRead() throws Exception {
-        byte[] large = TarBuilder.header(Checksums.ENTRY_NAME, '0', 2000);
+        byte[] large = TarBuilder.header(FileListChecksums.ENTRY_NAME, '0', 2000);
 
         assertRejected(
                 new TarBuilder().file("a", "1").last(large),

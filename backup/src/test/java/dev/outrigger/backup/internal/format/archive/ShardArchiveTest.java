@@ -197,7 +197,7 @@ class ShardArchiveTest {
 
         try (TarArchiveInputStream tar =
                 new TarArchiveInputStream(new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(archive.bytes())))) {
-            for (String name : List.of(HeaderDocument.ENTRY_NAME, "a", "b", Checksums.ENTRY_NAME)) {
+            for (String name : List.of(HeaderDocument.ENTRY_NAME, "a", "b", FileListChecksums.ENTRY_NAME)) {
                 assertThat(tar.getNextEntry().getName()).isEqualTo(name);
             }
             assertThat(new String(tar.readAllBytes(), UTF_8)).isEqualTo("{\"crc32c\":[\"00000000\",\"e3069283\"]}");

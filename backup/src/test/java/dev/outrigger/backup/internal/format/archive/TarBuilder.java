@@ -100,7 +100,7 @@ final class TarBuilder {
 
     /** Returns the last entry with another document. */
     static byte[] checksums(String json) {
-        return entry(Checksums.ENTRY_NAME, json);
+        return entry(FileListChecksums.ENTRY_NAME, json);
     }
 
     /** Returns an entry with a document. */

@@ -81,7 +81,7 @@ final class SampleDocuments {
                 ID,
                 Instant.parse("2026-11-01T02:03:04.567Z"),
                 Optional.of(new BackupOrigin(new WriterName("n1"), 3, Optional.of(new RuleName("default")))),
-                new Product("kv-node", "1.2.3"),
+                new HostProduct("kv-node", "1.2.3"),
                 "t0",
                 ManifestStatus.PARTIAL,
                 new StoreCapabilities(true, false),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import java.util.HashMap;
@@ -186,9 +186,9 @@ class BackupNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "Kv", "1kv", "-kv", "kv node", "kv.node", "format", "min_reader", "min-reader"})
     void aProductThatCannotNameAFieldOfItsOwnIsRefused(String product) {
-        assertThatThrownBy(() -> new Product(product, "1"))
+        assertThatThrownBy(() -> new HostProduct(product, "1"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("product: '" + product + "' (expected: ");
-        assertThat(new Product("kv-node", "1").versionField()).isEqualTo("kv_node_version");
+        assertThat(new HostProduct("kv-node", "1").versionField()).isEqualTo("kv_node_version");
     }
 }

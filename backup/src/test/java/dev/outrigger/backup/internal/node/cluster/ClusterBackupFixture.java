@@ -14,10 +14,10 @@ import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
@@ -87,7 +87,7 @@ final class ClusterBackupFixture {
                 member.value(),
                 new WriterName(member.value()),
                 "boot",
-                new Product("kv-node", "1.2.3"),
+                new HostProduct("kv-node", "1.2.3"),
                 source,
                 Throttle.NONE,
                 parallelShards,

@@ -353,7 +353,7 @@ class ClusterTableBackupTest {
                 forged,
                 repository(fixture.sharedStore),
                 fixture.control,
-                ReusableShards.of(List.of()),
+                AlreadyWrittenShards.of(List.of()),
                 new LastReadLock());
         assertThatThrownBy(() -> backup.run(SnapshotSpaceLimit.unlimited()))
                 .isInstanceOf(BackupConflictException.class)

@@ -203,8 +203,8 @@ final class FakeMemberClient implements MemberClient {
         }
     }
 
-    private ReusableShards earlier(Job next) {
-        return ReusableShards.of(jobs.values().stream()
+    private AlreadyWrittenShards earlier(Job next) {
+        return AlreadyWrittenShards.of(jobs.values().stream()
                 .filter(job -> job.member.equals(next.member))
                 .filter(job -> job.request.table().equals(next.request.table()))
                 .flatMap(job -> job.written.stream())

@@ -81,7 +81,7 @@ class SleepingMemberTest {
                                             request,
                                             repository(store),
                                             new RecordingControl(),
-                                            ReusableShards.of(List.of()),
+                                            AlreadyWrittenShards.of(List.of()),
                                             new LastReadLock())
                                     .run(SnapshotSpaceLimit.unlimited());
                             end.complete("done");

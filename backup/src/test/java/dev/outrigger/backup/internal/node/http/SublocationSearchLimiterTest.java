@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.store.AllowedLocations;
@@ -30,7 +30,7 @@ class SublocationSearchLimiterTest {
     private Duration time = Duration.ZERO;
     private final List<Runnable> begun = new ArrayList<>();
     private final SublocationSearchLimiter searches = new SublocationSearchLimiter(
-            new Repositories(
+            new RepositoryFactory(
                     this::open,
                     ManifestSigner.NONE,
                     EncryptionKeys.NONE,

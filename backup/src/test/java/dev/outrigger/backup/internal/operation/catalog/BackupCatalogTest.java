@@ -23,9 +23,9 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.ObjectVersionMap;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.VersionMap;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
@@ -314,7 +314,7 @@ class BackupCatalogTest {
         CatalogCache cache = new CatalogCache();
         new BackupCatalog(location.context(), Optional.empty(), location.repository(damaging), cache)
                 .list(1, Optional.empty());
-        assertThat(cache.timestamp(VersionMap.Key.of(LOCATION, listed))).isEmpty();
+        assertThat(cache.timestamp(ObjectVersionMap.Key.of(LOCATION, listed))).isEmpty();
     }
 
     @Test
@@ -358,7 +358,7 @@ class BackupCatalogTest {
                 location.repository(location.store),
                 cache);
         assertThat(catalog.retention(new BackupId("b2")).orElseThrow()).startsWith("stays: ");
-        VersionMap.Key older = VersionMap.Key.of(
+        ObjectVersionMap.Key older = ObjectVersionMap.Key.of(
                 LOCATION,
                 location.store.stat(new ObjectName(manifestName("b1"))).orElseThrow());
         String longName = (char) 95 + "x".repeat(95);

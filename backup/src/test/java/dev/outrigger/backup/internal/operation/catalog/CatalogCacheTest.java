@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.operation.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.repository.VersionMap.Key;
+import dev.outrigger.backup.internal.repository.ObjectVersionMap.Key;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;

@@ -16,7 +16,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
@@ -87,7 +87,7 @@ final class BackupFixture {
                 "node-1",
                 new WriterName("node-1"),
                 boot,
-                new Product("kv-node", "1.2.3"),
+                new HostProduct("kv-node", "1.2.3"),
                 source,
                 Throttle.NONE,
                 parallelShards,

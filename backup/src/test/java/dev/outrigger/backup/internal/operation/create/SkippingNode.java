@@ -22,10 +22,10 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.node.cluster.AlreadyWrittenShards;
 import dev.outrigger.backup.internal.node.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
 import dev.outrigger.backup.internal.node.cluster.LastReadLock;
-import dev.outrigger.backup.internal.node.cluster.ReusableShards;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -274,7 +274,7 @@ final class SkippingNode {
         public Progress poll(NodeAddress member, ShardBackupRequest request, String job) {
             try {
                 ShardBackupResult result = new AssignedShardBackup(
-                                process, request, repository, control, ReusableShards.of(List.of()), lastLock)
+                                process, request, repository, control, AlreadyWrittenShards.of(List.of()), lastLock)
                         .run(SnapshotSpaceLimit.unlimited());
                 return new Done(ShardBackupResult.parse(
                         TaskResult.of(result::writeTo).object().orElseThrow(), request));

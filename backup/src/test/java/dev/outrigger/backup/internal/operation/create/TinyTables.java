@@ -14,15 +14,15 @@ import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
-import dev.outrigger.backup.internal.format.manifest.Product;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.node.cluster.AlreadyWrittenShards;
 import dev.outrigger.backup.internal.node.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
 import dev.outrigger.backup.internal.node.cluster.LastReadLock;
-import dev.outrigger.backup.internal.node.cluster.ReusableShards;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredLocks;
@@ -109,7 +109,7 @@ final class TinyTables {
                 "n1",
                 new WriterName("n1"),
                 "boot-" + ++boots,
-                new Product("kv-node", "1.2.3"),
+                new HostProduct("kv-node", "1.2.3"),
                 new Source(),
                 Throttle.NONE,
                 0,
@@ -298,7 +298,12 @@ final class TinyTables {
             }
             try {
                 return new Done(new AssignedShardBackup(
-                                process, request, repository, JobControl.NONE, ReusableShards.of(List.of()), lastLock)
+                                process,
+                                request,
+                                repository,
+                                JobControl.NONE,
+                                AlreadyWrittenShards.of(List.of()),
+                                lastLock)
                         .run(SnapshotSpaceLimit.unlimited()));
             } catch (Exception e) {
                 return new Failed(e.toString());

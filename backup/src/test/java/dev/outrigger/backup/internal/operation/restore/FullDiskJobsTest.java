@@ -13,11 +13,11 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -153,7 +153,7 @@ class FullDiskJobsTest {
                 Throttle.NONE,
                 2,
                 (location, backup, file, reason) -> {},
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 new KnownFiles());
         RestoreRequest request =
                 new RestoreRequest(ID, TestRepository.MEMORY, List.of(), RestoreMode.OVERWRITE, Map.of());
@@ -169,7 +169,7 @@ class FullDiskJobsTest {
                 "node-1",
                 new WriterName("node-1"),
                 "boot-1",
-                new Product("kv-node", "1.2.3"),
+                new HostProduct("kv-node", "1.2.3"),
                 tables,
                 Throttle.NONE,
                 2,

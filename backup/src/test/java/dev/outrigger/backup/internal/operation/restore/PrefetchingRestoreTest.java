@@ -8,8 +8,8 @@ import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.disk.IoAction;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -61,7 +61,7 @@ class PrefetchingRestoreTest {
                 Throttle.NONE,
                 1,
                 (location, id, file, reason) -> reported.add(file.name()),
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 new KnownFiles());
         new RestorePlans(fixture.plans)
                 .create(new RestorePlanner(context, repository(store), (table, shard) -> true)

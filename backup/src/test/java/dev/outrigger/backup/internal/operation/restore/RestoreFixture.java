@@ -15,11 +15,11 @@ import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
-import dev.outrigger.backup.internal.format.manifest.Product;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
@@ -80,7 +80,7 @@ public final class RestoreFixture {
                 "node-1",
                 new WriterName("node-1"),
                 "boot-1",
-                new Product("kv-node", "1.2.3"),
+                new HostProduct("kv-node", "1.2.3"),
                 tables,
                 Throttle.NONE,
                 1,
@@ -121,7 +121,7 @@ public final class RestoreFixture {
                 Throttle.NONE,
                 parallelShards,
                 (location, backup, file, reason) -> {},
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 new KnownFiles());
     }
 

@@ -11,7 +11,7 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.context.RestorePriority;
+import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -252,7 +252,7 @@ class RestorePlannerTest {
                 Throttle.NONE,
                 1,
                 (location, backup, file, reason) -> {},
-                new RestorePriority(),
+                new TestRestorePreemption(),
                 new KnownFiles());
     }
 

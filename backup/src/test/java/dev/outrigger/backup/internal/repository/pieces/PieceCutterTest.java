@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
-import dev.outrigger.backup.internal.format.archive.FileSkipping;
+import dev.outrigger.backup.internal.format.archive.KnownFileSkipping;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
@@ -127,7 +127,7 @@ class PieceCutterTest {
                         new PieceCutter(receiver, MAX, ShardArchiveWriter.tarBytes(shardFiles())),
                         header(time),
                         shardFiles(),
-                        FileSkipping.NONE);
+                        KnownFileSkipping.NONE);
         return pieces;
     }
 

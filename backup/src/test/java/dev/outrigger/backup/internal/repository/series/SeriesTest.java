@@ -113,7 +113,7 @@ class SeriesTest {
     @Test
     void aLateRequestToAMemberTakesTheListingThatItsRepetitionUses() throws Exception {
         location.backup("b1");
-        try (BaseCache cache = new BaseCache(true)) {
+        try (SeriesBasesCache cache = new SeriesBasesCache(true)) {
             FutureTask<SeriesBases> repetition = new FutureTask<>(() -> basesOfNextBackup(cache, location.store));
 
             SeriesBases late =
@@ -130,7 +130,7 @@ class SeriesTest {
         location.backup("b2", "empty");
         TableName users = new TableName("users");
         ManifestShard base = manifest("b1").table(users).orElseThrow().shards().get(0);
-        try (BaseCache cache = new BaseCache(true)) {
+        try (SeriesBasesCache cache = new SeriesBasesCache(true)) {
             FutureTask<Optional<ManifestShard>> later = new FutureTask<>(
                     () -> basesOfNextBackup(cache, location.store).of(users, 0));
             MemoryStore hanging = before(Operation.READ, TestLocation.manifestName("b1"), () -> {
@@ -148,7 +148,7 @@ class SeriesTest {
     @Test
     void theTablesOfOneAttemptShareTheirBases() throws Exception {
         location.backup("b1");
-        try (BaseCache cache = new BaseCache(false)) {
+        try (SeriesBasesCache cache = new SeriesBasesCache(false)) {
             SeriesBases first = basesOfNextBackup(cache, location.store);
 
             assertThat(basesOfNextBackup(cache, location.store)).isSameAs(first);
@@ -543,12 +543,12 @@ class SeriesTest {
         assertThat(verifier().verify(new BackupId(id)).newDamage()).isTrue();
     }
 
-    private SeriesBases basesOfNextBackup(BaseCache cache, MemoryStore through) throws Exception {
+    private SeriesBases basesOfNextBackup(SeriesBasesCache cache, MemoryStore through) throws Exception {
         BackupRepository repository = location.repository(through);
         SeriesMarkName.Member next =
                 new SeriesMarkName.Member(manifest("b1").series().orElseThrow(), new BackupId("next"));
         return cache.get(
-                new BaseCache.Key(repository.location(), next, "attempt"),
+                new SeriesBasesCache.Key(repository.location(), next, "attempt"),
                 repository,
                 location.context(),
                 JobControl.NONE);

@@ -51,7 +51,7 @@ class DescribedInputsTest {
             entry("ShardPageQuery", "GET /health"),
             entry("ScrapeRequest", "GET /metrics"),
             entry("SummaryRoute", "GET /cluster/summary"),
-            entry("ReplicaTable", "GET /cluster/restart-safety"),
+            entry("RequestedShardReplicas", "GET /cluster/restart-safety"),
             entry("ClusterRoutes", "\\w+ /cluster/(shards|leave|down)"),
             entry("SecretRoutes", "PUT /api/v1/secrets/.*"),
             entry("RecordingRoute", "POST /admin/jfr"),

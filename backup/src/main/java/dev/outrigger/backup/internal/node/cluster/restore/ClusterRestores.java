@@ -32,7 +32,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final ClusterPlanner planner;
+    private final RestorePlanPublisher planner;
     private final ShardPlacement placement;
     private final Predicate<NodeAddress> answers;
 
@@ -41,7 +41,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     private final JobServices services;
     private final Predicate<RestoreId> isTestRestore;
-    private final BackupClaimExpiry leases;
+    private final DeadBackupClaimExpiry leases;
 
     /** The restores that have waited for a backup at the last call of {@link #admit}. */
     private final Set<RestoreId> heldBack = ConcurrentHashMap.newKeySet();
@@ -57,10 +57,10 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
             ShardPlacement placement,
             Predicate<NodeAddress> answers,
             Predicate<RestoreId> isTestRestore,
-            BackupClaimExpiry leases) {
+            DeadBackupClaimExpiry leases) {
         this.leases = leases;
         this.services = services;
-        this.planner = new ClusterPlanner(services.restore(), placement);
+        this.planner = new RestorePlanPublisher(services.restore(), placement);
         this.placement = placement;
         this.answers = answers;
         this.isTestRestore = isTestRestore;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.node.cluster.restore;
 
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
@@ -60,7 +60,7 @@ public final class FollowRestoreTask extends RestoreTask {
             ShardPlacement placement,
             Duration pollInterval,
             InstantSource clock) {
-        super(services, new TaskControl(task, TaskControl.Listener.NONE));
+        super(services, new TaskJobControl(task, TaskJobControl.Listener.NONE));
         this.task = task;
         this.restores = restores;
         this.placement = placement;

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.node.cluster.restore.RestoreWorkers.Kind;
 import dev.outrigger.backup.internal.operation.restore.MemberRestore;
 import dev.outrigger.backup.internal.operation.restore.OrphanedStaging;
@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.Repositories;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardPlacement;
@@ -104,10 +104,10 @@ public final class Reconciler {
     }
 
     /**
-     * The services of the node that a reconciler needs. Called by the reconciling thread, except {@link #open}, {@link TaskControl.Listener} and
+     * The services of the node that a reconciler needs. Called by the reconciling thread, except {@link #open}, {@link TaskJobControl.Listener} and
      * {@link #endProtection}.
      */
-    public interface Node extends TaskControl.Listener, BackupRepository.Opener {
+    public interface Node extends TaskJobControl.Listener, BackupRepository.Opener {
 
         /** Sets which tables are missing on this node until a restore brings them back. */
         void setMissingTables(Map<RestoreId, Set<TableName>> tables);
@@ -274,7 +274,7 @@ public final class Reconciler {
                 throw e;
             }
             LOG.warn("Restore {} ends, since the store refuses this member", key.restore(), e);
-            plans.abort(key.restore(), errorPrefix + Repositories.describe(e));
+            plans.abort(key.restore(), errorPrefix + RepositoryFactory.describe(e));
         }
     }
 

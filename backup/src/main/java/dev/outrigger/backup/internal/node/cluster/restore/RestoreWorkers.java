@@ -3,11 +3,11 @@ package dev.outrigger.backup.internal.node.cluster.restore;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
+import dev.outrigger.backup.internal.context.JobTransferLock;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
-import dev.outrigger.backup.internal.context.TransferSlot;
 import dev.outrigger.backup.internal.job.JobAttempt;
-import dev.outrigger.backup.internal.job.TaskControl;
+import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.log.Log;
@@ -44,10 +44,10 @@ final class RestoreWorkers {
     private final Executor staging;
     private final Executor others;
     private final InstantSource clock;
-    private final TaskControl.Listener listener;
+    private final TaskJobControl.Listener listener;
     private final Function<JobControl, Retries> retriesOf;
     private final LongSupplier nanoTime;
-    private final TransferSlot downloads = new TransferSlot();
+    private final JobTransferLock downloads = new JobTransferLock();
 
     /** The tables of each restore that wait for the one that is being staged. Guarded by this. */
     private final Map<RestoreId, Deque<Work>> queued = new HashMap<>();
@@ -72,7 +72,7 @@ final class RestoreWorkers {
             Executor others,
             InstantSource clock,
             LongSupplier nanoTime,
-            TaskControl.Listener listener,
+            TaskJobControl.Listener listener,
             Function<JobControl, Retries> retriesOf) {
         this.retriesOf = retriesOf;
         this.staging = staging;

@@ -157,7 +157,7 @@ public final class ClusterRestoreFixture {
             RestoreContext site = context(plans);
             RestorePlan plan = new RestorePlanner(site, repository(sharedStore), (table, shard) -> true)
                     .plan(RESTORE, RestoreFixture.request(mode), DryRunDepth.METADATA);
-            new ClusterPlanner(site, this).publish(plan, () -> "job");
+            new RestorePlanPublisher(site, this).publish(plan, () -> "job");
             followsRestore = true;
         }
 

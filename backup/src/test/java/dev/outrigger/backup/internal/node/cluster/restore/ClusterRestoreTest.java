@@ -275,7 +275,7 @@ public class ClusterRestoreTest {
         RestoreContext context = RestoreFixture.context(n2.tables, fixture.plans, 1);
         RestorePlan later = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
                 .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
-        assertThatThrownBy(() -> new ClusterPlanner(context, n2).publish(later, () -> "job"))
+        assertThatThrownBy(() -> new RestorePlanPublisher(context, n2).publish(later, () -> "job"))
                 .as("n3 would replace its data by that of the first restore")
                 .hasMessageContaining("and it is not yet in place on n3");
         n3.start(FaultInjector.none());
@@ -350,7 +350,7 @@ public class ClusterRestoreTest {
         RestoreContext context = RestoreFixture.context(n1.tables, slow, 1);
         RestorePlan plan = new RestorePlanner(context, repository(sharedStore), (table, shard) -> true)
                 .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
-        assertThatThrownBy(() -> new ClusterPlanner(context, n1).publish(plan, () -> "job"))
+        assertThatThrownBy(() -> new RestorePlanPublisher(context, n1).publish(plan, () -> "job"))
                 .isInstanceOf(RejectedRequestException.class)
                 .hasMessage(
                         "Table 'orders' is being restored already, not yet on n1, n2, n3."

@@ -1,0 +1,145 @@
+package dev.outrigger.backup.directory;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.outrigger.backup.internal.disk.OpenFiles;
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Calls the close action before a restore renames the directory of a table. The disk does not tell whether an engine runs: it may run
+ * before it has a file, and after somebody has moved or deleted its directory. So the action is always called, and the disk only decides
+ * whether its failure counts.
+ *
+ * <p>Safe for use by many threads. The caller of an action holds the host's lock.
+ */
+final class TableCloser {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final DirectoryTablesBuilder settings;
+    private final DataDirectory data;
+
+    /** The names of the directories that this process has found or restored. */
+    private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+    TableCloser(DirectoryTablesBuilder settings, DataDirectory data) {
+        this.settings = settings;
+        this.data = data;
+    }
+
+    /** Notes the directories that the host is about to open. Does not ask the host which are tables, since it has not started yet. */
+    void noteDirectories() throws IOException {
+        if (!settings.isOneTable) {
+            FileTree.list(settings.root).forEach(entry -> seen.add(String.valueOf(entry.getFileName())));
+        }
+    }
+
+    /** Notes that a table exists. */
+    void note(TableName table) {
+        seen.add(table.value());
+    }
+
+    /** Tells whether a table lacks its directory. That is never so for the only table, which the host opens even on an empty disk. */
+    boolean isMissing(TableName table) throws IOException {
+        return !settings.isOneTable && Files.notExists(data.directory(table), NOFOLLOW_LINKS);
+    }
+
+    /** Closes the table that a restore replaces. The action may fail only for a table that the host cannot know. */
+    void close(TableName table) throws Exception {
+        // Before the action, which may close some files and then fail.
+        boolean wasMissing = isMissing(table);
+        boolean isNew = wasMissing && !seen.contains(table.value()) && !hasOpenFile(table);
+        try {
+            settings.closer.run(table);
+        } catch (Exception e) {
+            if (e instanceof InterruptedException) {
+                throw e;
+            }
+            if (!isMissing(table)) {
+                if (wasMissing) {
+                    setAsideAfterFailure(table, e);
+                }
+                throw e;
+            }
+            if (!isNew) {
+                note(table); // The next attempt may find no open file.
+                throw new TableException(
+                        "The application's close action has failed for table " + TableException.quoted(table.value())
+                                + ", whose directory is gone, so the engine may still use its old files."
+                                + " Fix the error in the log, or restart the node. Then restore again.",
+                        e);
+            }
+            LOG.debug("The close action has failed for table {}, which is new to this process", table, e);
+        }
+    }
+
+    /**
+     * Moves a directory away that has appeared while a missing table was closed. An action that connects to a database to shut it down
+     * creates an empty one, which must not stop the restore. But an engine may also have flushed its first writes, so nothing is deleted.
+     */
+    void setAsideNewDirectory(TableName table) throws IOException {
+        if (isMissing(table)) {
+            return;
+        }
+        Path place = data.own.resolve("set-aside").resolve(UUID.randomUUID().toString());
+        DurableFile.createDirectories(place);
+        Files.move(data.directory(table), place.resolve(table.value()), StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.forceDirectory(place);
+        LOG.warn(
+                "The close action has created the directory of table {}, which was missing. The restore has moved it to {}."
+                        + " Delete it unless it has writes that you need",
+                table,
+                place);
+    }
+
+    /** Leaves a directory whose files are open, since the next attempt could not tell that the engine still uses them. */
+    private void setAsideAfterFailure(TableName table, Exception failure) {
+        note(table); // The engine knows the table now, so a further failure counts too.
+        try {
+            if (!hasOpenFile(table)) {
+                setAsideNewDirectory(table);
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    /** Closes a restored table that must go. An open action can fail after it has started the engine, which would go on with those files. */
+    void closeRejected(TableName table) {
+        try {
+            settings.closer.run(table);
+            data.unclosed.requireNone(table);
+        } catch (Exception | Error e) { // The old table must return in any case.
+            LOG.error(
+                    "The application could not close table {} after a failed restore, and may still use the"
+                            + " files of that restore. Restart the node.",
+                    table,
+                    e);
+        }
+    }
+
+    /** Says why a failed restore does not open a missing table, unless the table is new. The open action might create an empty one. */
+    void leaveClosed(TableName table) {
+        if (seen.contains(table.value())) {
+            LOG.warn(
+                    "Table {} stays closed after a failed restore, since its directory is gone."
+                            + " Restore it again, or put the directory back and restart the node",
+                    table);
+        }
+    }
+
+    private boolean hasOpenFile(TableName table) throws IOException {
+        return OpenFiles.isAnyOpen(settings.process, data.realDirectory(table));
+    }
+}

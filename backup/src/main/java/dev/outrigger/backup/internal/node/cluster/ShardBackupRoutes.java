@@ -1,0 +1,97 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.node.http.BackupRequestBody;
+import dev.outrigger.backup.internal.node.http.BackupRoutes;
+import dev.outrigger.backup.internal.node.http.ErrorMapping;
+import dev.outrigger.backup.internal.node.http.JobResponse;
+import dev.outrigger.http.Method;
+import dev.outrigger.http.Operation;
+import dev.outrigger.http.Request;
+import dev.outrigger.http.Response;
+import dev.outrigger.http.Route;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonSchema;
+import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.task.Task;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Serves {@code POST /backup/shards} below the prefix of the admin API. The coordinator of a backup uses it to request shards from a
+ * member.
+ */
+final class ShardBackupRoutes {
+
+    private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
+            .details(
+                    "The coordinator of a cluster backup calls this route. A repeated order_id returns the same job and"
+                            + " renews it. The result of the job has the manifest entry of each shard.")
+            .requestBody(JsonSchema.object()
+                    .field("order_id", JsonSchema.string())
+                    .field("backup_id", JsonSchema.string())
+                    .field("location", JsonSchema.string())
+                    .field("token", JsonSchema.string())
+                    .field("run", JsonSchema.string())
+                    .field("created_at", JsonSchema.string())
+                    .field("table", JsonSchema.string())
+                    .field("shards", JsonSchema.listOf(JsonSchema.integer(0, Integer.MAX_VALUE)))
+                    .optional("suffix", JsonSchema.string())
+                    .optional("recipients", JsonSchema.listOf(JsonSchema.string()))
+                    .optional("rehearsal", JsonSchema.bool())
+                    .optional(EncryptionQuery.FIELD, JsonSchema.bool()))
+            .responses(
+                    200,
+                    "With encryption_only, the member starts no job. has_recipients tells whether it encrypts."
+                            + " restored names the backup that it restored last, or is null if it has made a backup since.",
+                    Response.JSON,
+                    EncryptionQuery.ANSWER)
+            .responses(
+                    202,
+                    "A job writes the requested shards that this member leads, or runs a test restore of them if rehearsal is true.",
+                    Response.JSON,
+                    JsonSchema.object()
+                            .field("backup_id", JsonSchema.string())
+                            .field("job_id", JsonSchema.string())
+                            .field("status", JsonSchema.enumOf("running")))
+            .error(400, "The request is malformed.")
+            .error(403, "The location is outside the allowed roots of this member.")
+            .error(
+                    409,
+                    "The lock file of the backup is missing or does not match the request, or the member has other recipients.")
+            .error(422, "The member has no key for the test restore.")
+            .error(501, "The store does not support conditional writes.")
+            .error(503, "The node is starting or draining.");
+
+    private ShardBackupRoutes() {}
+
+    /** @param encryption returns the answer to an {@link EncryptionQuery} */
+    static List<Route> of(
+            Supplier<byte[]> encryption,
+            ShardBackupHandler shardHandler,
+            JobResponse jobResponse,
+            SidecarContext sidecar) {
+        return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/backup/shards")
+                .summary("Writes the shards of a backup that this member leads")
+                .describedBy(OPERATION)
+                .handledBy(ErrorMapping.wrap(request -> submit(request, encryption, shardHandler, jobResponse))));
+    }
+
+    private static Response submit(
+            Request request, Supplier<byte[]> encryption, ShardBackupHandler shardHandler, JobResponse jobResponse)
+            throws IOException, RejectedRequestException {
+        JsonObject body = ErrorMapping.parse(() -> BackupRequestBody.object(request));
+        ShardBackupRequest shardRequest = ErrorMapping.parse(() -> ShardBackupRequest.of(body));
+        if (ErrorMapping.parse(() -> EncryptionQuery.isQuestion(body))) {
+            request.notes().operation("ask for recipients before backup " + shardRequest.backup());
+            return Response.json(200, encryption.get());
+        }
+        jobResponse.requireAccepting();
+        request.notes()
+                .operation("backup " + shardRequest.backup() + " of " + shardRequest.table())
+                .backend(shardRequest.location());
+        Task job = shardHandler.submit(shardRequest);
+        return jobResponse.accepted(job, shardRequest.backup(), "running", json -> {});
+    }
+}

@@ -1,0 +1,127 @@
+package dev.outrigger.backup.internal.node.cluster.restore;
+
+import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.operation.restore.PlannedTable;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ExplainedException;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Publishes the plans of restores to all members. A plan is first written as a draft, which no member runs. If two members receive requests
+ * for the same table at the same time, each sees the other's draft, and both reject their request. Safe for use by many threads.
+ */
+public final class RestorePlanPublisher {
+
+    private final ShardPlacement placement;
+    private final RestorePlans plans;
+
+    public RestorePlanPublisher(RestoreContext context, ShardPlacement placement) {
+        this.placement = placement;
+        this.plans = new RestorePlans(context.plans());
+    }
+
+    /**
+     * Publishes a plan. All members start to run it.
+     *
+     * @param plan a plan that has passed its checks
+     * @param job records the job of the restore, before a member begins: a client whose request fails must not find the restore running
+     * @throws RejectedRequestException if the table has other shards here, or another restore uses it
+     * @throws IOException if it is unknown whether the plan is stored; an attempt is made to remove it
+     */
+    public <T> T publish(RestorePlan plan, Supplier<T> job) throws IOException, RejectedRequestException {
+        for (PlannedTable table : plan.tables()) {
+            if (!table.state().isSettled()) {
+                requirePlaced(table.target(), table.shards());
+            }
+        }
+        try {
+            plans.create(plan.draftedBy(placement.self()));
+            requireNoConflict(plan);
+            T recorded = job.get();
+            if (plans.update(plan.restore(), RestorePlan::activated).isEmpty()) {
+                throw new ExplainedException(
+                        "The restore has not begun, since its plan was removed while the request was handled. Repeat the request.");
+            }
+            return recorded;
+        } catch (RejectedRequestException | IOException | RuntimeException e) {
+            plans.remove(plan.restore(), e);
+            throw e;
+        }
+    }
+
+    private void requirePlaced(TableName target, Set<Integer> shards) throws IOException, RejectedRequestException {
+        Set<Integer> local;
+        boolean hasReplicas = true;
+        try {
+            local = placement.shards(target);
+            for (int shard : local) {
+                hasReplicas &= !placement.replicas(target, shard).isEmpty();
+            }
+        } catch (Exception e) {
+            throw ExplainedException.ofPlacement(e);
+        }
+        if (local.isEmpty()) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    "Table '" + target
+                            + "' has no shards in this cluster, and the host does not create it in a restore."
+                            + " Create the table with the "
+                            + shards.size() + " shards that it has in the backup, and repeat the request.");
+        }
+        if (!local.equals(shards)) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    "Table '" + target + "' has the shards " + new TreeSet<>(shards) + " in the backup, but "
+                            + new TreeSet<>(local)
+                            + " in this cluster. Create a table with the shards of the backup, and restore into it with the"
+                            + " field rename.");
+        }
+        if (!hasReplicas) {
+            throw new RejectedRequestException(
+                    Reason.UNUSABLE,
+                    "A shard of table '" + target + "' is assigned to no member, so it cannot be restored."
+                            + " Give each shard a replica, and repeat the request.");
+        }
+    }
+
+    private void requireNoConflict(RestorePlan plan) throws IOException, RejectedRequestException {
+        Optional<LiveMembers> liveMembers = LiveMembers.of(placement);
+        for (RestorePlan other : plans.list().plans()) {
+            for (PlannedTable table : other.tables()) {
+                boolean wanted = plan.tables().stream()
+                        .anyMatch(planned ->
+                                !planned.state().isSettled() && planned.target().equals(table.target()));
+                // A member that puts a live table in place late would replace the data of this restore.
+                boolean isDone = liveMembers
+                        .map(members -> members.isDone(other, table))
+                        .orElseGet(() -> table.isDone(member -> true));
+                if (wanted && !isDone && !other.restore().equals(plan.restore())) {
+                    throw new RejectedRequestException(
+                            Reason.CONFLICT,
+                            "Table '" + table.target() + "' is being restored already" + describeMissing(table)
+                                    + ". Wait for that restore, whose job is on member "
+                                    + other.coordinator().value()
+                                    + ". If it waits for a member, start that member.");
+                }
+            }
+        }
+    }
+
+    private String describeMissing(PlannedTable table) {
+        String pending = AwaitedMembers.names(table.pendingSwaps());
+        return pending.isEmpty()
+                ? ReplicaPlacement.of(placement, table)
+                        .map(replicas -> replicas.describeMissing(table))
+                        .orElse("")
+                : ", and it is not yet in place on " + pending;
+    }
+}

@@ -1,0 +1,97 @@
+package dev.outrigger.backup.store.s3;
+
+import dev.outrigger.backup.spi.S3Settings;
+import dev.outrigger.backup.store.StoreException;
+import java.net.URI;
+import java.util.Optional;
+import java.util.stream.Stream;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpRequest;
+
+/** Attaches to a failure the host that the request was really for, which may include the bucket or another region. */
+final class FailedHostInterceptor implements ExecutionInterceptor {
+
+    private static final ExecutionAttribute<SdkHttpRequest> SENT = new ExecutionAttribute<>("OutriggerRequest");
+
+    private final Proxies proxies;
+    private final String hint;
+
+    /**
+     * Where a request went. Has no credentials.
+     *
+     * @param hint sentences about a setting that may have led it there; may be empty
+     */
+    record Route(String endpoint, Optional<String> proxy, String hint) {
+
+        /** For a request that has failed before it was sent. */
+        static final Route UNKNOWN = new Route("the S3 endpoint", Optional.empty(), "");
+
+        @Override
+        public String toString() {
+            return endpoint + proxy.map(" through the proxy "::concat).orElse("");
+        }
+    }
+
+    /** Travels as a suppressed exception, since callers decide by the type and the causes of a failure. */
+    private static final class HostNoteException extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient Route route;
+
+        HostNoteException(Route route) {
+            super(route.toString(), null, false, false);
+            this.route = route;
+        }
+    }
+
+    FailedHostInterceptor(S3Settings settings, Proxies proxies, AwsProfile profile) {
+
+        this.proxies = proxies;
+        boolean usesProfile =
+                settings.endpoint().isEmpty() || settings.credentials().isEmpty();
+        this.hint = profile.mistake()
+                .filter(text -> usesProfile)
+                .map(text -> "Also check AWS_PROFILE and the file config: " + text + ".")
+                .orElse("");
+    }
+
+    /** Returns where a failed request went; empty if it was not sent. */
+    static Optional<Route> routeOf(Throwable failure) {
+        return S3Errors.causes(failure)
+                .flatMap(cause -> Stream.of(cause.getSuppressed()))
+                .filter(HostNoteException.class::isInstance)
+                .map(note -> ((HostNoteException) note).route)
+                .findFirst();
+    }
+
+    @Override
+    public void beforeTransmission(Context.BeforeTransmission context, ExecutionAttributes attributes) {
+        attributes.putAttribute(SENT, context.httpRequest());
+    }
+
+    @Override
+    public void onExecutionFailure(Context.FailedExecution context, ExecutionAttributes attributes) {
+        SdkHttpRequest sent = attributes.getAttribute(SENT);
+        if (sent != null) {
+            Route route = new Route(nameOf(sent.getUri()), proxy(sent), hint);
+            context.exception().addSuppressed(new HostNoteException(route));
+        }
+    }
+
+    /** Returns a URL without its credentials and path. */
+    static String nameOf(URI url) {
+        return url.getScheme() + "://" + String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
+    }
+
+    private Optional<String> proxy(SdkHttpRequest sent) {
+        try {
+            return proxies.choose(sent.protocol(), sent.host(), sent.port()).map(proxy -> nameOf(proxy.endpoint()));
+        } catch (StoreException e) { // The request has failed with this reason.
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.backup.internal.format.encryption.Recipients;
+import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskProgress;
+import dev.outrigger.task.TaskRequest;
+import dev.outrigger.task.TaskResult;
+import dev.outrigger.task.TaskState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AlreadyWrittenShardsTest {
+
+    @Test
+    void shardsThatWereSavedInAnUnknownLayoutAreWrittenAgain() {
+        ShardBackupRequest request = new ShardBackupRequest(
+                "o1",
+                new BackupId("b1"),
+                "s3://backups",
+                "token",
+                "attempt",
+                Instant.EPOCH,
+                new TableName("orders"),
+                List.of(0),
+                "",
+                Recipients.NONE,
+                Optional.empty(),
+                false);
+        Task earlier = new Task(
+                new TaskId("t1"),
+                1,
+                TaskRequest.of("backup-shards", new String(request.encode(), UTF_8)),
+                TaskState.FAILED,
+                1,
+                0,
+                Instant.EPOCH,
+                1,
+                Optional.empty(),
+                false,
+                TaskProgress.NONE,
+                Optional.of("{\"shards\":7}"),
+                Optional.of("interrupted"),
+                TaskResult.none(),
+                Instant.EPOCH,
+                Instant.EPOCH,
+                Optional.of(Instant.EPOCH));
+
+        assertThat(AlreadyWrittenShards.of(Stream.of(earlier), request).isEmpty())
+                .isTrue();
+    }
+}

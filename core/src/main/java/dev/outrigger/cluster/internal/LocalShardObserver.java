@@ -1,0 +1,138 @@
+package dev.outrigger.cluster.internal;
+
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.ShardObserver;
+import dev.outrigger.shard.Leadership;
+import dev.outrigger.shard.ShardStatus;
+import dev.outrigger.shard.internal.ShardNameCheck;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes at each poll which shards are open on this node, for the other members of the cluster.
+ *
+ * <p>Called by one thread at a time, read by any.
+ */
+public final class LocalShardObserver implements ShardObserver {
+
+    private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
+
+    /** What a summary has to spare for the ids of the shards that this node leads: enough for every second one of 10,000. */
+    private static final int MAX_LED_LENGTH = 32 * 1024;
+
+    private final LongSupplier nanoTime;
+    private final Runnable onUpdate;
+
+    private volatile @Nullable Polled latest;
+
+    LocalShardObserver(LongSupplier nanoTime, Runnable onUpdate) {
+        this.nanoTime = nanoTime;
+        this.onUpdate = onUpdate;
+    }
+
+    private record Polled(Optional<ShardSummary> shards, int leading, ShardIdSet led, long nanos) {}
+
+    /** Returns the shards that a monitor polls. Each poll leads to a report, with which the summary for other members is renewed. */
+    public static LocalShardObserver of(HealthMonitor monitor, LongSupplier nanoTime) {
+        if (monitor.shardProvider().isEmpty()) {
+            LocalShardObserver none =
+                    new LocalShardObserver(() -> 0, () -> {}); // That there are no shards never gets old.
+            none.beginVisit().complete(0);
+            return none;
+        }
+        LocalShardObserver shards = new LocalShardObserver(nanoTime, monitor::requestReport);
+        monitor.observeShards(shards);
+        return shards;
+    }
+
+    @Override
+    public Visit beginVisit() {
+        return new Collector();
+    }
+
+    /** Returns the shards; empty if they are not known, if they are too many, or if the provider has not answered for 15 s. */
+    public Optional<ShardSummary> latest() {
+        Polled visit = latest;
+        return visit == null || nanoTime.getAsLong() - visit.nanos() > MAX_AGE_NANOS
+                ? Optional.empty()
+                : visit.shards();
+    }
+
+    /** Returns how many shards this node led at the last visit. */
+    public int leading() {
+        Polled visit = latest;
+        return visit == null ? 0 : visit.leading();
+    }
+
+    /** Returns the shards that this node leads; none if they are not known, or too many to tell. */
+    public ShardIdSet led() {
+        Polled visit = latest;
+        return visit == null || latest().isEmpty() ? ShardIdSet.NONE : visit.led();
+    }
+
+    /** Collects the ids of one visit. */
+    private final class Collector implements Visit {
+
+        private final long start = nanoTime.getAsLong();
+        private final BitSet open = new BitSet();
+        private final BitSet impaired = new BitSet();
+        private final BitSet unavailable = new BitSet();
+        private final BitSet led = new BitSet();
+        private final SortedMap<Integer, String> names = new TreeMap<>();
+        private int openNames;
+        private int impairedNames;
+        private boolean tooHigh;
+
+        @Override
+        public boolean shard(
+                int id,
+                String name,
+                ShardStatus status,
+                Leadership leadership,
+                long term,
+                long commitIndex,
+                long lastApplied) {
+            if (id > ShardIdSet.MAX_ID) {
+                tooHigh = true;
+                return false;
+            }
+            boolean isImpaired = status != ShardStatus.HEALTHY || leadership == Leadership.NONE;
+            led.set(id, leadership == Leadership.LOCAL);
+            open.set(id);
+            impaired.set(id, isImpaired);
+            unavailable.set(id, status == ShardStatus.UNAVAILABLE);
+            addName(id, ShardNameCheck.validOrNone(name), isImpaired);
+            return true;
+        }
+
+        private void addName(int id, String name, boolean isImpaired) {
+            if (openNames++ < ShardSummary.SHOWN || (isImpaired && impairedNames++ < ShardSummary.SHOWN)) {
+                if (!name.isEmpty()) {
+                    names.put(id, name);
+                }
+            }
+        }
+
+        @Override
+        public void complete(int totalShards) {
+            ShardIdSet ids = ShardIdSet.of(led);
+            latest = new Polled(
+                    summary(totalShards),
+                    ids.count(),
+                    ids.toString().length() <= MAX_LED_LENGTH ? ids : ShardIdSet.NONE,
+                    start);
+            onUpdate.run();
+        }
+
+        private Optional<ShardSummary> summary(int total) {
+            return Optional.of(new ShardSummary(
+                            total, ShardIdSet.of(open), ShardIdSet.of(impaired), ShardIdSet.of(unavailable), names))
+                    .filter(shards -> !tooHigh && shards.isShort());
+        }
+    }
+}

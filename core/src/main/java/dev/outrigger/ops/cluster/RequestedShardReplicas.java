@@ -1,0 +1,113 @@
+package dev.outrigger.ops.cluster;
+
+import dev.outrigger.http.Problem;
+import dev.outrigger.http.Request;
+import dev.outrigger.json.JsonSchema;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.shard.Leadership;
+import dev.outrigger.shard.ReplicaLocation;
+import dev.outrigger.shard.ReplicaRole;
+import dev.outrigger.shard.ReplicaState;
+import dev.outrigger.shard.ReplicaVisitor;
+import dev.outrigger.shard.ShardProvider;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The leaders and the replicas of the shards that a request names: {@code ?shards=0,1,7}. For one request, used by one thread at a time. */
+final class RequestedShardReplicas implements ReplicaVisitor {
+
+    static final int MAX_SHARDS = 200;
+
+    /** The number of replicas in each state, by the id of the shard. */
+    private final NavigableMap<Integer, int[]> counts = new TreeMap<>();
+
+    private final NavigableMap<Integer, Leadership> leaderships = new TreeMap<>();
+    private int @Nullable [] current;
+
+    private RequestedShardReplicas() {}
+
+    /**
+     * Returns the empty table of a request; none if it names no shards.
+     *
+     * @throws dev.outrigger.http.ProblemException with 400 if the parameter is not valid
+     */
+    static Optional<RequestedShardReplicas> of(Request request) {
+        String[] ids = request.query().first("shards").orElse("").split(",", -1);
+        if (ids.length == 1 && ids[0].isEmpty()) {
+            return Optional.empty();
+        }
+        RequestedShardReplicas table = new RequestedShardReplicas();
+        for (String id : ids) {
+            if (ids.length > MAX_SHARDS || !id.matches("[0-9]{1,10}") || Long.parseLong(id) > Integer.MAX_VALUE) {
+                throw Problem.badRequest("Query parameter shards: expected up to " + MAX_SHARDS + " ids, such as 0,1,7")
+                        .asException();
+            }
+            table.counts.put(Integer.valueOf(id), new int[ReplicaState.values().length]);
+        }
+        return Optional.of(table);
+    }
+
+    /** Asks the host. */
+    void fill(ShardProvider provider) throws Exception {
+        provider.visitReplicas(this);
+        provider.visitShards((id, name, status, leadership, term, commitIndex, lastApplied) -> {
+            if (counts.containsKey(id)) {
+                leaderships.put(id, leadership);
+            }
+            return id < counts.lastKey();
+        });
+    }
+
+    @Override
+    public boolean shard(int id, String name, int minInSync) {
+        current = counts.get(id);
+        return id <= counts.lastKey();
+    }
+
+    @Override
+    public void replica(ReplicaLocation place, ReplicaRole role, ReplicaState state) {
+        if (current != null) {
+            current[state.ordinal()]++;
+        }
+    }
+
+    /**
+     * Writes the field {@code shards}.
+     *
+     * @param leaders returns the other member that leads a shard, if that is known
+     */
+    void write(JsonWriter json, IntFunction<Optional<String>> leaders) {
+        json.objects("shards", counts.entrySet(), (fields, shard) -> {
+            int id = shard.getKey();
+            Leadership leadership = leaderships.get(id);
+            fields.field("id", id)
+                    .field(
+                            "leadership",
+                            leadership == null ? null : leadership.name().toLowerCase(Locale.ROOT))
+                    .field(
+                            "leader",
+                            leadership == Leadership.REMOTE ? leaders.apply(id).orElse(null) : null)
+                    .field("in_sync", shard.getValue()[ReplicaState.IN_SYNC.ordinal()])
+                    .field("behind", shard.getValue()[ReplicaState.BEHIND.ordinal()])
+                    .field("offline", shard.getValue()[ReplicaState.OFFLINE.ordinal()]);
+        });
+    }
+
+    /** The schema of one shard. */
+    static JsonSchema schema() {
+        return JsonSchema.object()
+                .field("id", JsonSchema.integer())
+                .field(
+                        "leadership",
+                        JsonSchema.enumOf("local", "remote", "none").nullable())
+                .field("leader", JsonSchema.string().nullable())
+                .field("in_sync", JsonSchema.integer())
+                .field("behind", JsonSchema.integer())
+                .field("offline", JsonSchema.integer())
+                .named("ShardReplicas");
+    }
+}

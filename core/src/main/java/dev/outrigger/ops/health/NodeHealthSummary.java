@@ -1,0 +1,74 @@
+package dev.outrigger.ops.health;
+
+import dev.outrigger.cluster.internal.OverallStatus;
+import dev.outrigger.health.internal.CheckReport;
+import dev.outrigger.health.internal.CheckStatus;
+import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.shard.ShardCounts;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The health of this node alone, as one word with a sentence for operators. Other members get it, so it must not depend on their health.
+ *
+ * @param failingChecks the checks that the message lists as not well; empty if it is about something else
+ */
+record NodeHealthSummary(OverallStatus status, String message, List<String> failingChecks) {
+
+    NodeHealthSummary(OverallStatus status, String message) {
+        this(status, message, List.of());
+    }
+
+    static NodeHealthSummary of(HealthReport report) {
+        if (report.shards().fault().isPresent()) {
+            return new NodeHealthSummary(OverallStatus.ERROR, "The shard states cannot be read");
+        }
+        if (report.started() && report.shards().isEmpty() && !report.shards().ruleHolds()) {
+            return new NodeHealthSummary(OverallStatus.ERROR, "No shard is open here");
+        }
+        ShardCounts counts = report.shards().counts().orElse(ShardCounts.NONE);
+        if (counts.active() > 0 && counts.unavailable() == counts.active()) {
+            return new NodeHealthSummary(OverallStatus.ERROR, "No shard is available here");
+        }
+        return switch (report.status()) {
+            case UNHEALTHY -> failure(OverallStatus.UNHEALTHY, report);
+            case DEGRADED -> failure(OverallStatus.DEGRADED, report);
+            case HEALTHY -> unknownOrHealthy(report);
+        };
+    }
+
+    /** Returns the message without one of the failing checks; empty if that is the only one. */
+    String messageWithout(String check) {
+        List<String> others =
+                failingChecks.stream().filter(name -> !name.equals(check)).toList();
+        return failingChecks.isEmpty() ? message : notWell(others);
+    }
+
+    private static NodeHealthSummary failure(OverallStatus status, HealthReport report) {
+        List<String> checks = checkNames(report, CheckReport::degrades);
+        return new NodeHealthSummary(status, checks.isEmpty() ? "Not every shard is well" : notWell(checks), checks);
+    }
+
+    private static String notWell(List<String> checks) {
+        return checks.isEmpty() ? "" : "Not well: " + String.join(", ", checks);
+    }
+
+    private static NodeHealthSummary unknownOrHealthy(HealthReport report) {
+        List<String> unknown = checkNames(report, check -> check.status() == CheckStatus.UNKNOWN);
+        if (!unknown.isEmpty()) {
+            return new NodeHealthSummary(OverallStatus.UNKNOWN, "No first result yet: " + String.join(", ", unknown));
+        }
+        if (report.shards().counts().isEmpty()) {
+            return new NodeHealthSummary(OverallStatus.UNKNOWN, "The shards are not known yet");
+        }
+        if (report.maintenanceReason().isPresent()) {
+            return new NodeHealthSummary(OverallStatus.HEALTHY, "In maintenance");
+        }
+        return new NodeHealthSummary(
+                OverallStatus.HEALTHY, report.shards().isEmpty() ? "All is well; no shards here" : "All is well");
+    }
+
+    private static List<String> checkNames(HealthReport report, Predicate<CheckReport> selected) {
+        return report.checks().stream().filter(selected).map(CheckReport::name).toList();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.outrigger.cluster.internal;
+
+import static dev.outrigger.health.internal.FakeShardProvider.shard;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.outrigger.health.internal.FakeShardProvider;
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.ManualMonitor;
+import dev.outrigger.shard.Leadership;
+import dev.outrigger.shard.ShardState;
+import dev.outrigger.shard.ShardStatus;
+import java.time.Duration;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class LocalShardObserverTest {
+
+    private final FakeShardProvider provider = new FakeShardProvider();
+    private final ManualMonitor monitor =
+            new ManualMonitor(HealthMonitor.builder().shards(provider));
+    private final LocalShardObserver shards = LocalShardObserver.of(monitor.healthMonitor, monitor.clock);
+
+    @Test
+    void aMemberWithoutAProviderAlwaysHasNoShards() {
+        LocalShardObserver none =
+                LocalShardObserver.of(new ManualMonitor(HealthMonitor.builder()).healthMonitor, monitor.clock);
+        monitor.clock.advance(Duration.ofHours(1));
+        assertThat(none.latest().orElseThrow().open()).isEqualTo(ShardIdSet.NONE);
+    }
+
+    @Test
+    void aShardWithoutALeaderIsImpaired() {
+        provider.setStates(
+                shard(1, ShardStatus.HEALTHY).withName("a\nb"),
+                shard(2, ShardStatus.UNAVAILABLE),
+                new ShardState(3, ShardStatus.HEALTHY, Leadership.NONE, 1, 1, 1));
+        monitor.runDueChecks();
+        assertThat(shards.latest())
+                .hasValue(new ShardSummary(
+                        1_024,
+                        ShardIdSet.parse("1-3"),
+                        ShardIdSet.parse("2-3"),
+                        ShardIdSet.parse("2"),
+                        new TreeMap<>()));
+    }
+
+    @Test
+    void statesOfAProviderThatFailsAreKeptFor15Seconds() {
+        assertThat(shards.latest()).isEmpty();
+        monitor.runDueChecks();
+        provider.failWith(new IllegalStateException("down"));
+        monitor.advanceAndRun(Duration.ofSeconds(15));
+        assertThat(shards.latest()).isPresent();
+        monitor.clock.advance(Duration.ofNanos(1));
+        assertThat(shards.latest()).isEmpty();
+    }
+
+    @Test
+    void idsThatAreTooHighAreUnknown() {
+        provider.setStates(shard(0, ShardStatus.HEALTHY), shard(Integer.MAX_VALUE, ShardStatus.HEALTHY));
+        monitor.runDueChecks();
+        assertThat(shards.latest()).isEmpty();
+    }
+}
