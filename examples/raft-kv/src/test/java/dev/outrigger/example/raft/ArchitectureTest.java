@@ -30,7 +30,7 @@ class ArchitectureTest {
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("/dev/outrigger/testing/"))
-            .importPackages("dev.outrigger");
+            .importPackages("dev.outrigger.example");
 
     private static final String EXAMPLES = "dev.outrigger.example..";
     private static final String HERE = "dev.outrigger.example.raft..";
