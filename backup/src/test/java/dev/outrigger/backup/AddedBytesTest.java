@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the list, the jobs and the metrics say about incremental backups agrees with the store. */
+@Tag("integration")
 class AddedBytesTest {
 
     private static final String AT = "location=" + TEST_LOCATION;

@@ -32,10 +32,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The requests of a node's cleanups: after a backup, and at a restart. */
+@Tag("integration")
 class CleanupRequestsTest {
 
     private static final String MANIFEST = "-cluster-metadata.json";

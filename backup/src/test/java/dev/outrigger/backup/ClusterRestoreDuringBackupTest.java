@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One member gets the request for a restore while another one coordinates a backup that has one of the two shards of a table. */
+@Tag("integration")
 class ClusterRestoreDuringBackupTest {
 
     @TempDir
@@ -93,7 +94,6 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
-    @Tag("integration")
     void allMembersWaitBeyondTheMemberTimeoutAndALaterBackupWaitsForThem() throws Exception {
         String backup = backUp();
         String restore = restoreBehind(backup);
@@ -113,7 +113,6 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
-    @Tag("integration")
     void aTableWhoseBackupFailsIsLeftAloneUntilTheRequestIsRepeated() throws Exception {
         String backup = backUp();
         String restore = restoreBehind(backup);
@@ -199,7 +198,6 @@ class ClusterRestoreDuringBackupTest {
     }
 
     @Test
-    @Tag("integration")
     void aSilentCoordinatorReleasesTheRestoreAndCannotFinishItsBackup() throws Exception {
         String backup = backUp();
         n1.close();

@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node starts without a setting that has kept backups so far. */
+@Tag("integration")
 class ForgottenKeepSettingTest {
 
     private static final BackupPolicy KEEP_ONE = BackupPolicy.at(TEST_LOCATION).keepLast(1);

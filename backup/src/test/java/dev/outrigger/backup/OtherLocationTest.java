@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs at one location while the store of another refuses connections or hangs. */
+@Tag("integration")
 class OtherLocationTest extends TwoLocations {
 
     private String submit(String type, String location) {

@@ -29,12 +29,14 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node loses its disk, and starts again with empty tables and a new state directory. */
+@Tag("integration")
 class ReplacementTest {
 
     private static final String AT_LOCATION = "?location=" + TEST_LOCATION;

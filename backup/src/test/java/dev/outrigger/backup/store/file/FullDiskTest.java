@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs on a file system of 1 MiB and 16 files, if this process may mount one. */
 @EnabledOnOs(OS.LINUX)
+@Tag("integration")
 class FullDiskTest {
 
     private static final ObjectName NAME = new ObjectName("shard-0-users-b1.tar.zst");

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small shards wait for the store together, also those of different tables. */
+@Tag("integration")
 class OverlappingTablesTest {
 
     @ParameterizedTest(name = "{0}, {1} tables of {2} shards, incremental: {3}")
@@ -51,7 +52,6 @@ class OverlappingTablesTest {
         "TOGETHER, 16, 4, true, 16",
         "PAUSING, 4, 1, true, 16"
     })
-    @Tag("integration")
     void manyShardsWaitAtOnceWhileFewAreRead(Kind kind, int tables, int shards, boolean incremental, int maxRounds)
             throws Exception {
         SmallTables host = new SmallTables(kind, tables, shards);

@@ -38,11 +38,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The samples in {@code calendar-shop.tar.gz}, which a host has written with 0.4.0 and {@link DirectoryTables#oneTable}. */
 @NeedsUnix("DirectoryTables")
+@Tag("integration")
 final class ReleasedCalendarShopTest {
 
     private static final Path ARCHIVE = Releases.DIRECTORY.resolve("959f1246/calendar-shop.tar.gz");

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What kv-node of each release has stored still opens: data, jobs, backups and secrets. */
+@Tag("integration")
 final class ReleasedDataTest {
 
     private static final String RELEASES = "dev.outrigger.example.guards.ReleaseSample#releases";
@@ -253,7 +254,6 @@ final class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    @Tag("integration")
     void aNodeListsTheSecrets(String release) throws Exception {
         sample = ReleaseSample.unpack(release, "kv", directory);
         start("--keystore-password-file=" + passwordFile(PASSWORD));
@@ -264,7 +264,6 @@ final class ReleasedDataTest {
     /** One test reads and changes, because each opening of a released keystore takes seconds. */
     @ParameterizedTest
     @MethodSource(RELEASES)
-    @Tag("integration")
     void secretsAreReadAndSurviveAChange(String release) throws IOException {
         Path file = ReleaseSample.unpack(release, "kv", directory).data().resolve("secrets.keystore");
         byte[] released = Files.readAllBytes(file);
@@ -287,7 +286,6 @@ final class ReleasedDataTest {
     }
 
     @Test
-    @Tag("integration")
     void aKeystoreOfTheFirstReleaseTellsAWrongPasswordFromDamage() throws IOException {
         Path file = ReleaseSample.unpack(FIRST_RELEASE, "kv", directory).data().resolve("secrets.keystore");
         byte[] released = Files.readAllBytes(file);

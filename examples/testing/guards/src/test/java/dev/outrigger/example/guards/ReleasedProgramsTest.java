@@ -32,11 +32,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs in the documents of the first release, with the names of that release. The test of the same name in backup has the cluster. */
 @SuppressWarnings("deprecation")
+@Tag("integration")
 final class ReleasedProgramsTest {
 
     @TempDir

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The six samples in {@code series.tar.gz}, which a host named shop has written with {@link DirectoryTables}. */
 @NeedsUnix("DirectoryTables")
+@Tag("integration")
 final class ReleasedShopTest {
 
     private static final String MONDAY = "24183e7eef98942c7fbfe6abe39568c9e6ff5312c7e32d3fa5fc0923356d01b6";
