@@ -11,7 +11,7 @@ permissions:
 jobs:
   run:
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 60
     # .ci/run installs its clients from Debian 12, and its linters need Node.js. Tests kill processes, which somebody must reap.
     # The tests of full disks mount a tmpfs, and are skipped where that is refused, as Docker does by default.
     container:
