@@ -69,16 +69,18 @@ final class GeneratedBackups {
         return new Manifest(
                 id(sequence),
                 new ManualClock().instant().plusSeconds(sequence), // Later than the first start of a test node.
-                Optional.of(new BackupOrigin(new WriterName(writer), sequence, Optional.of(TestLocation.RULE))),
+                Optional.of(new BackupOrigin(
+                        new WriterName(writer), sequence, Optional.of(TestLocation.RULE), Optional.empty())),
                 TestLocation.PRODUCT,
                 "token",
                 ManifestStatus.COMPLETED,
                 new StoreCapabilities(true, true),
                 TestNode.TEST_LOCATION,
                 tables.apply(sequence).stream()
-                        .map(table -> ManifestTable.completed(
+                        .map(table -> new ManifestTable(
                                 table,
-                                new BackupFile(names.metadata(table), 0, EMPTY, Recipients.NONE),
+                                Optional.empty(),
+                                Optional.of(new BackupFile(names.metadata(table), 0, EMPTY, Recipients.NONE)),
                                 List.of(new ManifestShard(
                                         0,
                                         Optional.empty(),
@@ -86,7 +88,8 @@ final class GeneratedBackups {
                                         0,
                                         0,
                                         writer,
-                                        Optional.empty()))))
+                                        Optional.empty())),
+                                Optional.empty()))
                         .toList(),
                 Optional.empty(),
                 Optional.empty());

@@ -81,16 +81,19 @@ class ManyBackupsTest {
         Manifest manifest = new Manifest(
                 id,
                 Instant.EPOCH.plusSeconds(sequence),
-                Optional.of(new BackupOrigin(new WriterName(writer), sequence, Optional.of(new RuleName("default")))),
+                Optional.of(new BackupOrigin(
+                        new WriterName(writer), sequence, Optional.of(new RuleName("default")), Optional.empty())),
                 new HostProduct("kv-node", "1.0"),
                 "token",
                 ManifestStatus.COMPLETED,
                 new StoreCapabilities(true, true),
                 TestNode.TEST_LOCATION,
-                List.of(ManifestTable.completed(
+                List.of(new ManifestTable(
                         table,
-                        metadata,
-                        List.of(new ManifestShard(0, Optional.empty(), archive, 0, 0, writer, Optional.empty())))),
+                        Optional.empty(),
+                        Optional.of(metadata),
+                        List.of(new ManifestShard(0, Optional.empty(), archive, 0, 0, writer, Optional.empty())),
+                        Optional.empty())),
                 Optional.empty(),
                 Optional.empty());
         write(location, names.manifest(), new ManifestCodec(ManifestSigner.NONE).encode(manifest));

@@ -31,6 +31,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.WriterIndex;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.Location;
@@ -137,7 +138,8 @@ public final class TestLocation {
                 Stream.of(names).map(TableName::new).toList(),
                 token,
                 requestedAt.orElse(START.plusSeconds(3_600L * backups++)),
-                Optional.of(RULE));
+                Optional.of(RULE),
+                BackupRequest.Requester.OPERATOR);
         return new BackupAttempt(
                 writer,
                 new LocalTableWriter(),
@@ -182,12 +184,12 @@ public final class TestLocation {
 
     /** Collects garbage, while some jobs are running. */
     public CleanupResult cleanUp(String... running) throws IOException {
-        return locationCleanup(store, running).run(Optional.empty());
+        return locationCleanup(store, running).run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS);
     }
 
     /** Also removes an unfinished backup, as an operator can request it. */
     public CleanupResult giveUp(BackupId unfinished, String... running) throws IOException {
-        return locationCleanup(store, running).run(Optional.of(unfinished));
+        return locationCleanup(store, running).run(Optional.of(unfinished), List.of(), SweepReadPolicy.ALWAYS);
     }
 
     public LocationCleanup locationCleanup(MemoryStore through, String... running) {

@@ -21,7 +21,9 @@ import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
@@ -293,7 +295,13 @@ final class SimulatedActions {
     private BackupJob backUp(SimulatedNode node, BackupId id, List<TableName> tables, Optional<RuleName> rule) {
         writers.put(id, node.writer);
         BackupRequest request = new BackupRequest(
-                id, TestRepository.MEMORY, tables, node.newProcess().newToken(), node.clock.instant(), rule);
+                id,
+                TestRepository.MEMORY,
+                tables,
+                node.newProcess().newToken(),
+                node.clock.instant(),
+                rule,
+                BackupRequest.Requester.OPERATOR);
         checks.series().addRequest(request);
         BackupJob job = new BackupJob(node, request, simulation);
         simulation.attempt(job);
@@ -320,7 +328,8 @@ final class SimulatedActions {
                 simulation.forgottenSettings().map(operator -> operator.start(node.writer));
         Deleter deleter = start.map(chosen -> chosen.deleter).orElseGet(() -> Deleter.rule(node.writer, checks));
         simulation.start(node, "collect garbage", deleter, repository -> {
-            BackupExpiration expiration = new BackupExpiration(context, repository, logging());
+            BackupExpiration expiration =
+                    new BackupExpiration(context, repository, logging(), new BackupSummaryCache());
             if (start.isEmpty()) {
                 expiration.run(Optional.of(node.writer.rule()));
             } else {
@@ -370,7 +379,7 @@ final class SimulatedActions {
             SimulatedNode node, BackupContext context, BackupRepository repository, Optional<BackupId> unfinished)
             throws IOException {
         new LocationCleanup(context, repository.knowing(node.tombstones), node::stateOf, JobControl.NONE)
-                .run(unfinished);
+                .run(unfinished, List.of(), SweepReadPolicy.ALWAYS);
     }
 
     /** Completes deletions, whoever has begun them. */
@@ -446,7 +455,7 @@ final class SimulatedActions {
                 repository -> {
                     BackupDeletion deletion = new BackupDeletion(context, repository);
                     deletion.begin(id, last);
-                    deletion.finish(id, JobControl.NONE);
+                    deletion.finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE);
                 });
     }
 
@@ -461,7 +470,7 @@ final class SimulatedActions {
                         node,
                         "delete backups of " + writer,
                         Deleter.operator(checks.knowledge()),
-                        repository -> new BackupExpiration(context, repository, logging())
+                        repository -> new BackupExpiration(context, repository, logging(), new BackupSummaryCache())
                                 .run(new BackupSelection(writer, Optional.empty(), Optional.empty(), false))));
     }
 }

@@ -29,7 +29,8 @@ record SimulatedWriter(WriterName name, SimulatedTables tables, RetentionRule ru
             Choices choices, String name, boolean isCluster, boolean usesKeys, SimulatedTables.Listener listener) {
         Optional<Duration> minAge =
                 choices.oneIn(3) ? Optional.of(Duration.ofHours(1 + choices.next(20))) : Optional.empty();
-        RetentionRule rule = new RetentionRule(new RuleName("rule-1"), 1 + choices.next(3), minAge);
+        RetentionRule rule = new RetentionRule(
+                new RuleName("rule-1"), 1 + choices.next(3), minAge, Optional.empty(), Optional.empty());
         SimulatedTables tables = new SimulatedTables(isCluster ? 2 : 1, listener);
         tables.put(new TableName("t1"), "t1 of " + name);
         if (choices.oneIn(2)) {

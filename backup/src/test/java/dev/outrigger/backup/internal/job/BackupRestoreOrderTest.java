@@ -47,7 +47,13 @@ class BackupRestoreOrderTest {
         tasks = FileTaskStore.open(directory);
         queue = TaskQueue.builder(tasks).build();
         BackupRequest request = new BackupRequest(
-                new BackupId("b1"), Location.parse("s3://bucket"), List.of(), "token", Instant.EPOCH, Optional.empty());
+                new BackupId("b1"),
+                Location.parse("s3://bucket"),
+                List.of(),
+                "token",
+                Instant.EPOCH,
+                Optional.empty(),
+                BackupRequest.Requester.OPERATOR);
         job = queue.enqueue(TaskRequest.of(BackupTask.TYPE, new String(request.encode(), UTF_8)))
                 .id();
         order = new BackupRestoreOrder(queue, plans, Optional::empty);

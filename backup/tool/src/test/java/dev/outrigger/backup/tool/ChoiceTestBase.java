@@ -55,7 +55,7 @@ abstract class ChoiceTestBase extends ToolTestBase {
         return backups.write(new Manifest(
                 new BackupId(id),
                 time,
-                Optional.of(new BackupOrigin(new WriterName(backups.writer), sequence, rule)),
+                Optional.of(new BackupOrigin(new WriterName(backups.writer), sequence, rule, Optional.empty())),
                 new HostProduct(backups.product, "1.0"),
                 "token",
                 isPartial ? ManifestStatus.PARTIAL : ManifestStatus.COMPLETED,

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -233,11 +234,13 @@ class RestoreTest extends RestoreTestBase {
         ManifestShard shard = table.shards().get(0);
         backups.backup(
                 "b1",
-                ManifestTable.completed(
+                new ManifestTable(
                         table.name(),
-                        table.metadata().orElseThrow(),
+                        Optional.empty(),
+                        Optional.of(table.metadata().orElseThrow()),
                         List.of(new ManifestShard(
-                                0, shard.name(), shard.file(), 1L << 60, 2, shard.node(), shard.pieces()))));
+                                0, shard.name(), shard.file(), 1L << 60, 2, shard.node(), shard.pieces())),
+                        Optional.empty()));
 
         restore("b1").failed(ExitCode.TARGET, "The restore needs", "Enlarge it");
 

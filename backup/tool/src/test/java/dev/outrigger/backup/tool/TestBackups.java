@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.format.archive.KnownFileSkipping;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
@@ -107,17 +108,23 @@ final class TestBackups {
             ObjectName archive = names.shard(table, shard.id());
             try (OutputStream out = Files.newOutputStream(directory.resolve(archive.value()))) {
                 ArchiveSummary summary = new ShardArchiveWriter(new Compression(1, 0), recipients, TransferControl.NONE)
-                        .write(out, new ArchiveHeader(product, "1.0", time, writer, table, shard), files);
+                        .write(
+                                out,
+                                new ArchiveHeader(product, "1.0", time, writer, table, shard),
+                                files,
+                                KnownFileSkipping.NONE);
                 written.add(ManifestShard.of(shard, archive, summary, recipients, writer, Optional.empty()));
             }
             described.add(shard);
         }
         byte[] metadata = recipients.encrypted(new TableMetadata(table, description, described).encode());
         Files.write(directory.resolve(names.metadata(table).value()), metadata);
-        return ManifestTable.completed(
+        return new ManifestTable(
                 table,
-                new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata), recipients),
-                written);
+                Optional.empty(),
+                Optional.of(new BackupFile(names.metadata(table), metadata.length, Sha256.of(metadata), recipients)),
+                written,
+                Optional.empty());
     }
 
     Manifest backup(String id, ManifestTable... tables) throws IOException {
@@ -125,7 +132,7 @@ final class TestBackups {
         return write(new Manifest(
                 new BackupId(id),
                 time,
-                Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty())),
+                Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty(), Optional.empty())),
                 new HostProduct(product, "1.0"),
                 "token",
                 Stream.of(tables).anyMatch(table -> table.error().isPresent())

@@ -1,6 +1,7 @@
 package dev.outrigger.example.kv;
 
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.format.archive.KnownFileSkipping;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
@@ -34,7 +35,7 @@ public final class ZstdBesideRocksDb {
         byte[] content = new byte[1 << 20];
         ShardFile file = new ShardFile("zeros", content.length, () -> new ByteArrayInputStream(content));
         new ShardArchiveWriter(Compression.DEFAULT.withWorkers(2), Recipients.NONE, TransferControl.NONE)
-                .write(OutputStream.nullOutputStream(), header, List.of(file));
+                .write(OutputStream.nullOutputStream(), header, List.of(file), KnownFileSkipping.NONE);
         System.out.println("written");
     }
 }

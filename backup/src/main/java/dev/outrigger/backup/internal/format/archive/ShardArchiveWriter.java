@@ -71,6 +71,7 @@ public final class ShardArchiveWriter {
      * Writes an archive. Flushes the stream, and leaves it open. After a failure, the caller discards the stream's content.
      *
      * @param files in any order; each path once
+     * @param skipping is told of each file; must not skip any here, since it has no access to the tar
      * @return the lengths and hashes of the archive
      * @throws TableException if a path is malformed, or occurs twice, or is both a file and a directory
      * @throws ChangedFileException if the length of a file is not the reported one
@@ -78,12 +79,6 @@ public final class ShardArchiveWriter {
      * @throws InterruptedException if the thread was interrupted
      * @throws CancellationException if the transfer was canceled
      */
-    public ArchiveSummary write(OutputStream out, ArchiveHeader header, List<ShardFile> files)
-            throws IOException, InterruptedException {
-        return write(out, header, files, KnownFileSkipping.NONE);
-    }
-
-    /** Writes an archive, and reports each file to {@code skipping}. That must not skip any file here, since it has no access to the tar. */
     public ArchiveSummary write(
             OutputStream out, ArchiveHeader header, List<ShardFile> files, KnownFileSkipping skipping)
             throws IOException, InterruptedException {

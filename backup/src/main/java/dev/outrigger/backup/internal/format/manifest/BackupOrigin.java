@@ -23,10 +23,6 @@ public record BackupOrigin(WriterName writer, long sequence, Optional<RuleName> 
         requireSequence(sequence);
     }
 
-    public BackupOrigin(WriterName writer, long sequence, Optional<RuleName> rule) {
-        this(writer, sequence, rule, Optional.empty());
-    }
-
     static void requireSequence(long sequence) {
         if (sequence < 1 || sequence > MAX_SEQUENCE) {
             throw new IllegalArgumentException("sequence: " + sequence + " (expected: 1 to " + MAX_SEQUENCE + ")");

@@ -38,11 +38,6 @@ public record ManifestTable(
         }
     }
 
-    /** Returns a table that the backup contains, without the time of its snapshot. */
-    public static ManifestTable completed(TableName name, BackupFile metadata, List<ManifestShard> shards) {
-        return new ManifestTable(name, Optional.empty(), Optional.of(metadata), shards, Optional.empty());
-    }
-
     /** Returns a table that failed. */
     public static ManifestTable failed(TableName name, String error) {
         return new ManifestTable(name, Optional.of(error), Optional.empty(), List.of(), Optional.empty());

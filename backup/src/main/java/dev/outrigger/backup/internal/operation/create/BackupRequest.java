@@ -38,17 +38,6 @@ public record BackupRequest(
         UNKNOWN
     }
 
-    /** Creates the request of an operator. */
-    public BackupRequest(
-            BackupId id,
-            Location location,
-            List<TableName> tables,
-            String token,
-            Instant requestedAt,
-            Optional<RuleName> rule) {
-        this(id, location, tables, token, requestedAt, rule, Requester.OPERATOR);
-    }
-
     /** Encodes the request for the job's record. */
     public byte[] encode() {
         return JsonWriter.object(json -> json.field("backup_id", id.value())

@@ -209,28 +209,12 @@ public final class BackupDeletion {
     }
 
     /**
-     * Removes the files of a deleted backup. Does nothing if there are none, or the backup is not deleted.
-     *
-     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next call continues
-     * @throws IOException if the store fails; the next call continues
-     */
-    public CleanupResult finish(BackupId id, JobControl control) throws IOException {
-        return finish(List.of(id), Optional.empty(), control);
-    }
-
-    /**
-     * Removes the files of several deleted backups.
+     * Removes the files of deleted backups, and the pieces that only they have used. Skips backups that are not deleted.
      *
      * @param series a series that is swept even if none of the backups belongs to it
-     */
-    public CleanupResult finish(List<BackupId> ids, Optional<SeriesId> series, JobControl control) throws IOException {
-        return finish(ids, series, SweepReadPolicy.ALWAYS, control);
-    }
-
-    /**
-     * Removes the files of deleted backups, and the pieces that only they have used.
-     *
      * @param reading decides in which series the sweep reads piece lists to remove single pieces
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next call continues
+     * @throws IOException if the store fails; the next call continues
      */
     public CleanupResult finish(
             List<BackupId> ids, Optional<SeriesId> series, SweepReadPolicy reading, JobControl control)

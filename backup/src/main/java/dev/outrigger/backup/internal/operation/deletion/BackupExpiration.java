@@ -57,10 +57,6 @@ public final class BackupExpiration {
     private Optional<String> skipped = Optional.empty();
     private boolean foundForeign;
 
-    public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
-        this(context, repository, control, new BackupSummaryCache());
-    }
-
     /** @param remembered a cache that avoids reading manifests again as long as the rule deletes nothing */
     public BackupExpiration(
             BackupContext context, BackupRepository repository, JobControl control, BackupSummaryCache remembered) {

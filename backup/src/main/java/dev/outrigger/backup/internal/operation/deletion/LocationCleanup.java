@@ -102,18 +102,10 @@ public final class LocationCleanup {
      * Runs the cleanup.
      *
      * @param givenUp an unfinished backup that an operator aborts, because its writer is dead
-     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next cleanup continues
-     * @throws IOException if the store fails; the next cleanup continues
-     */
-    public CleanupResult run(Optional<BackupId> givenUp) throws IOException {
-        return run(givenUp, List.of(), SweepReadPolicy.ALWAYS);
-    }
-
-    /**
-     * Runs the cleanup after a retention rule has deleted backups.
-     *
      * @param expired the backups that count as deleted, although a dry run has not stored their tombstones
      * @param reading decides in which series the sweep reads piece lists to remove single pieces
+     * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped; the next cleanup continues
+     * @throws IOException if the store fails; the next cleanup continues
      */
     public CleanupResult run(Optional<BackupId> givenUp, Collection<BackupId> expired, SweepReadPolicy reading)
             throws IOException {

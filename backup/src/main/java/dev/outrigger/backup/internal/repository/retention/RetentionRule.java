@@ -29,11 +29,6 @@ public record RetentionRule(
         Bounds.requireAtLeast(1, "newer backups", newerBackups);
     }
 
-    /** Creates a rule without a calendar. */
-    public RetentionRule(RuleName name, long newerBackups, Optional<Duration> minAge) {
-        this(name, newerBackups, minAge, Optional.empty(), Optional.empty());
-    }
-
     RetentionRule withSuspension(Optional<String> reason) {
         return new RetentionRule(name, newerBackups, minAge, calendar, reason);
     }

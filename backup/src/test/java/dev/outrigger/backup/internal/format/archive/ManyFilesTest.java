@@ -61,7 +61,7 @@ class ManyFilesTest {
             ArchiveSummary summary;
             try (OutputStream out = Files.newOutputStream(archive)) {
                 summary = new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
-                        .write(out, TestArchive.HEADER, files);
+                        .write(out, TestArchive.HEADER, files, KnownFileSkipping.NONE);
             }
             long written = System.nanoTime();
             try (InputStream in = Files.newInputStream(archive)) {

@@ -170,7 +170,7 @@ class ShardArchiveTest {
                 "p", "1", Instant.EPOCH, "n", new TableName("t"), ShardDescription.of(Integer.MAX_VALUE));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ArchiveSummary summary = new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
-                .write(out, header, List.of());
+                .write(out, header, List.of(), KnownFileSkipping.NONE);
 
         assertThat(new TestArchive(out.toByteArray(), summary).verify()).isEqualTo(header);
     }
@@ -310,7 +310,7 @@ class ShardArchiveTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing)
-                        .write(out, HEADER, List.of(new ShardFile("big", bytes, Zeros::new))))
+                        .write(out, HEADER, List.of(new ShardFile("big", bytes, Zeros::new)), KnownFileSkipping.NONE))
                 .isInstanceOf(CancellationException.class);
 
         InputStream begun = new ByteArrayInputStream(out.toByteArray());
@@ -350,8 +350,8 @@ class ShardArchiveTest {
         ShardFile[] files = {file("a", 3_000_000), file("b", 0), file("c", 10)};
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        ArchiveSummary summary =
-                new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing).write(out, HEADER, List.of(files));
+        ArchiveSummary summary = new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing)
+                .write(out, HEADER, List.of(files), KnownFileSkipping.NONE);
 
         assertThat(moved).hasValue(3_000_010);
         assertThat(asked).allSatisfy(bytes -> assertThat(bytes).isBetween(0, 1 << 20));
@@ -383,7 +383,7 @@ class ShardArchiveTest {
                         Compression.DEFAULT,
                         Recipients.NONE,
                         new TransferControl(throttle, bytes -> order.add("moved " + bytes), () -> {}))
-                .write(new ByteArrayOutputStream(), HEADER, List.of(file));
+                .write(new ByteArrayOutputStream(), HEADER, List.of(file), KnownFileSkipping.NONE);
 
         assertThat(order).containsExactly("opened", "asked for 1", "moved 1");
     }

@@ -144,7 +144,7 @@ class ShardArchiveWriterTest {
         };
 
         assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
-                        .write(full, HEADER, List.of(file("a", 2_000_000))))
+                        .write(full, HEADER, List.of(file("a", 2_000_000)), KnownFileSkipping.NONE))
                 .isInstanceOf(IOException.class)
                 .hasMessage("no space");
         assertThat(writes).hasValue(1);
@@ -161,7 +161,7 @@ class ShardArchiveWriterTest {
         };
 
         new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
-                .write(watched, HEADER, List.of(file("a", 10)));
+                .write(watched, HEADER, List.of(file("a", 10)), KnownFileSkipping.NONE);
 
         assertThat(closed).hasValue(0);
     }
@@ -177,7 +177,7 @@ class ShardArchiveWriterTest {
         });
 
         assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT.withWorkers(2), Recipients.NONE, pacing)
-                        .write(out, HEADER, List.of(file("a", 2_000_000))))
+                        .write(out, HEADER, List.of(file("a", 2_000_000)), KnownFileSkipping.NONE))
                 .isInstanceOf(CancellationException.class)
                 .hasMessage("enough");
         assertThat(pieces).hasValue(piece);
@@ -196,7 +196,7 @@ class ShardArchiveWriterTest {
                 () -> {});
 
         assertThatThrownBy(() -> new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, pacing)
-                        .write(out, HEADER, List.of(file("a", 2_000_000))))
+                        .write(out, HEADER, List.of(file("a", 2_000_000)), KnownFileSkipping.NONE))
                 .isInstanceOf(InterruptedException.class);
         assertThat(pieces).hasValue(10);
         assertThat(Thread.interrupted()).isFalse();
@@ -212,15 +212,15 @@ class ShardArchiveWriterTest {
                         .write(
                                 out,
                                 HEADER,
-                                List.of(new ShardFile(
-                                        "a", 100, () -> Channels.newInputStream(FileChannel.open(path))))))
+                                List.of(new ShardFile("a", 100, () -> Channels.newInputStream(FileChannel.open(path)))),
+                                KnownFileSkipping.NONE))
                 .isInstanceOf(InterruptedException.class);
         assertThat(Thread.interrupted()).isFalse();
     }
 
     private void write(ShardFile... files) throws Exception {
         new ShardArchiveWriter(Compression.DEFAULT, Recipients.NONE, TransferControl.NONE)
-                .write(out, HEADER, List.of(files));
+                .write(out, HEADER, List.of(files), KnownFileSkipping.NONE);
     }
 
     /** Returns a few bytes at a time. */

@@ -33,7 +33,7 @@ record TestArchive(byte[] bytes, ArchiveSummary expected) {
     static TestArchive of(Compression compression, ShardFile... files) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ArchiveSummary summary = new ShardArchiveWriter(compression, Recipients.NONE, TransferControl.NONE)
-                .write(out, HEADER, List.of(files));
+                .write(out, HEADER, List.of(files), KnownFileSkipping.NONE);
         return new TestArchive(out.toByteArray(), summary);
     }
 

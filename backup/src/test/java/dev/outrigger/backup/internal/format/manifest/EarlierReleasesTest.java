@@ -90,10 +90,12 @@ class EarlierReleasesTest {
         BackupNames names = new BackupNames(ID, RECIPIENTS, Optional.empty());
         Sha256 hash = Sha256.of(new byte[0]);
         BackupFile archive = new BackupFile(names.shard(USERS, 0), 20, hash, RECIPIENTS);
-        return ManifestTable.completed(
+        return new ManifestTable(
                 USERS,
-                new BackupFile(names.metadata(USERS), 10, hash, RECIPIENTS),
-                List.of(new ManifestShard(0, Optional.empty(), archive, 2048, 1, "n1", Optional.empty())));
+                Optional.empty(),
+                Optional.of(new BackupFile(names.metadata(USERS), 10, hash, RECIPIENTS)),
+                List.of(new ManifestShard(0, Optional.empty(), archive, 2048, 1, "n1", Optional.empty())),
+                Optional.empty());
     }
 
     private static long minReaderVersion(ManifestStatus status, List<ManifestTable> tables) {

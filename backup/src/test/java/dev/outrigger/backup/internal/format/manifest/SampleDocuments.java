@@ -54,9 +54,10 @@ final class SampleDocuments {
     private SampleDocuments() {}
 
     static ManifestTable table() {
-        return ManifestTable.completed(
+        return new ManifestTable(
                 USERS,
-                new BackupFile(NAMES.metadata(USERS), 10, new Sha256(A), Recipients.NONE),
+                Optional.empty(),
+                Optional.of(new BackupFile(NAMES.metadata(USERS), 10, new Sha256(A), Recipients.NONE)),
                 List.of(
                         new ManifestShard(
                                 0,
@@ -73,14 +74,16 @@ final class SampleDocuments {
                                 4096,
                                 2,
                                 "n1",
-                                Optional.empty())));
+                                Optional.empty())),
+                Optional.empty());
     }
 
     static Manifest manifest() {
         return new Manifest(
                 ID,
                 Instant.parse("2026-11-01T02:03:04.567Z"),
-                Optional.of(new BackupOrigin(new WriterName("n1"), 3, Optional.of(new RuleName("default")))),
+                Optional.of(new BackupOrigin(
+                        new WriterName("n1"), 3, Optional.of(new RuleName("default")), Optional.empty())),
                 new HostProduct("kv-node", "1.2.3"),
                 "t0",
                 ManifestStatus.PARTIAL,

@@ -113,7 +113,13 @@ final class ClusterBackupFixture {
 
     private static BackupRequest request(Optional<RuleName> rule) {
         return new BackupRequest(
-                ID, TestRepository.MEMORY, List.of(), "token-of-b1", Instant.parse("2026-11-01T02:03:04.567Z"), rule);
+                ID,
+                TestRepository.MEMORY,
+                List.of(),
+                "token-of-b1",
+                Instant.parse("2026-11-01T02:03:04.567Z"),
+                rule,
+                BackupRequest.Requester.OPERATOR);
     }
 
     /** Starts the first member as the coordinator, in a process of its own. */

@@ -370,7 +370,8 @@ class ClusterTableBackupTest {
                 List.of(new TableName("no-such"), LOWER),
                 "token-of-b1",
                 ClusterBackupFixture.request().requestedAt(),
-                Optional.empty());
+                Optional.empty(),
+                BackupRequest.Requester.OPERATOR);
         BackupAttempt attempt = new BackupAttempt(
                 fixture.context(N1),
                 ClusterTableBackup.writer(fixture.members),

@@ -29,6 +29,7 @@ import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
@@ -90,7 +91,8 @@ class BackupCatalogTest {
         BackupContents contents = new BackupContents(
                 new BackupId("b1"),
                 START,
-                Optional.of(new BackupOrigin(new WriterName(TestLocation.NODE), 1, Optional.of(TestLocation.RULE))),
+                Optional.of(new BackupOrigin(
+                        new WriterName(TestLocation.NODE), 1, Optional.of(TestLocation.RULE), Optional.empty())),
                 TestLocation.PRODUCT,
                 List.of(new TableName("users")),
                 true,
@@ -251,7 +253,7 @@ class BackupCatalogTest {
         assertThat(reads).hasValue(6);
         BackupDeletion deletion = new BackupDeletion(location.context(), location.repository(location.store));
         deletion.begin(new BackupId("c3"), true);
-        deletion.finish(new BackupId("c3"), new RecordingControl());
+        deletion.finish(List.of(new BackupId("c3")), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(catalog.list(1_000, Optional.empty()).backups()).hasSize(5);
         assertThat(catalog.list(1_000, Optional.empty()).backups()).hasSize(5);
         assertThat(reads).hasValue(7);
@@ -329,7 +331,8 @@ class BackupCatalogTest {
             new BackupVerifier(location.context(), location.repository(location.store), new RecordingControl())
                     .verify(new BackupId(id));
         }
-        Optional<RetentionRule> rule = Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty()));
+        Optional<RetentionRule> rule = Optional.of(
+                new RetentionRule(TestLocation.RULE, 1, Optional.empty(), Optional.empty(), Optional.empty()));
         BackupRepository repository = location.repository(location.store);
         BackupCatalog catalog = new BackupCatalog(location.context(), rule, repository, new CatalogCache());
         Map<BackupId, String> listed = new HashMap<>();
@@ -354,7 +357,8 @@ class BackupCatalogTest {
         CatalogCache cache = new CatalogCache();
         BackupCatalog catalog = new BackupCatalog(
                 location.context(),
-                Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())),
+                Optional.of(
+                        new RetentionRule(TestLocation.RULE, 1, Optional.empty(), Optional.empty(), Optional.empty())),
                 location.repository(location.store),
                 cache);
         assertThat(catalog.retention(new BackupId("b2")).orElseThrow()).startsWith("stays: ");

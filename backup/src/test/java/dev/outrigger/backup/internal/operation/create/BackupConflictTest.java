@@ -46,7 +46,13 @@ class BackupConflictTest {
 
     private BackupRequest otherRequest() {
         return new BackupRequest(
-                new BackupId("b1"), TestRepository.MEMORY, List.of(), "another", Instant.EPOCH, Optional.empty());
+                new BackupId("b1"),
+                TestRepository.MEMORY,
+                List.of(),
+                "another",
+                Instant.EPOCH,
+                Optional.empty(),
+                BackupRequest.Requester.OPERATOR);
     }
 
     private BackupAttempt other(FaultInjector injector) {

@@ -79,7 +79,8 @@ final class BackupFixture {
                 names,
                 "token-of-" + id,
                 Instant.parse("2026-11-01T02:03:04.567Z"),
-                Optional.empty());
+                Optional.empty(),
+                BackupRequest.Requester.OPERATOR);
     }
 
     static BackupContext context(BackupSource source, int parallelShards, String boot) {

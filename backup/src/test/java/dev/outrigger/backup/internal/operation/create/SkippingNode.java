@@ -134,7 +134,8 @@ final class SkippingNode {
                 List.of(only).stream().map(TableName::new).toList(),
                 "token-" + backups,
                 Instant.EPOCH.plusSeconds(backups),
-                Optional.of(TestLocation.RULE));
+                Optional.of(TestLocation.RULE),
+                BackupRequest.Requester.OPERATOR);
         TableWriter writer =
                 isMember ? ClusterTableBackup.writer(new Member(context, repository)) : new LocalTableWriter();
         return new BackupAttempt(

@@ -126,7 +126,13 @@ final class SmallTables implements BackupSource {
     /** Runs an attempt on a thread for which the rounds of requests wait. */
     BackupOutcome backUp(String id, CrossAttemptState kept) throws Exception {
         BackupRequest request = new BackupRequest(
-                new BackupId(id), TestRepository.MEMORY, List.of(), id, Instant.EPOCH, Optional.of(TestLocation.RULE));
+                new BackupId(id),
+                TestRepository.MEMORY,
+                List.of(),
+                id,
+                Instant.EPOCH,
+                Optional.of(TestLocation.RULE),
+                BackupRequest.Requester.OPERATOR);
         BackupAttempt attempt = new BackupAttempt(
                 context,
                 new LocalTableWriter(),

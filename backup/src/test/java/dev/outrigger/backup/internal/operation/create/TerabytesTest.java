@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupSource;
@@ -145,7 +146,8 @@ class TerabytesTest {
                     List.of(),
                     "token-" + id,
                     TestLocation.START,
-                    Optional.of(TestLocation.RULE));
+                    Optional.of(TestLocation.RULE),
+                    BackupRequest.Requester.OPERATOR);
             StoreCapabilities capabilities = new StoreCapabilities(true, true);
             BackupAttempt attempt = new BackupAttempt(
                     context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE);
@@ -157,9 +159,11 @@ class TerabytesTest {
 
         /** Returns the backups that have expired. */
         private List<BackupId> cleanUp() throws IOException {
-            RetentionRule keepLast = new RetentionRule(TestLocation.RULE, 1, Optional.empty());
-            List<BackupId> expired =
-                    new BackupExpiration(context, repository, JobControl.NONE).run(Optional.of(keepLast));
+            RetentionRule keepLast =
+                    new RetentionRule(TestLocation.RULE, 1, Optional.empty(), Optional.empty(), Optional.empty());
+            List<BackupId> expired = new BackupExpiration(
+                            context, repository, JobControl.NONE, new BackupSummaryCache())
+                    .run(Optional.of(keepLast));
             new LocationCleanup(context, repository, TestLocation.jobs(), JobControl.NONE)
                     .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
             return expired;

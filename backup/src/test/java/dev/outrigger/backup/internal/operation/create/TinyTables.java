@@ -130,7 +130,14 @@ final class TinyTables {
                 host == Host.TOGETHER || host == Host.IN_TURN
                         ? new LocalTableWriter()
                         : ClusterTableBackup.writer(new Members(process, repository)),
-                new BackupRequest(ID, TestRepository.MEMORY, List.of(), "token", Instant.EPOCH, Optional.empty()),
+                new BackupRequest(
+                        ID,
+                        TestRepository.MEMORY,
+                        List.of(),
+                        "token",
+                        Instant.EPOCH,
+                        Optional.empty(),
+                        BackupRequest.Requester.OPERATOR),
                 repository,
                 new StoreCapabilities(true, true),
                 "job-1",

@@ -17,12 +17,14 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +78,8 @@ class BackupDeletionTest {
                 .mapToLong(StoredObject::bytes)
                 .sum();
         deletion(location.store).begin(ID, true);
-        CleanupResult removed = deletion(location.store).finish(ID, new RecordingControl());
+        CleanupResult removed = deletion(location.store)
+                .finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(removed).isEqualTo(new CleanupResult(List.of(ID), List.of(), List.of(), 5, bytes, 0, 0, Map.of()));
         assertThat(filesAndTombstoneOf("old")).containsExactly(manifestName("old"));
         assertThat(of("new")).isEqualTo(other);
@@ -86,7 +89,7 @@ class BackupDeletionTest {
     @Test
     void theTombstoneOfADeletedBackupStaysWithoutFiles() throws Exception {
         deletion(location.store).begin(ID, true);
-        deletion(location.store).finish(ID, new RecordingControl());
+        deletion(location.store).finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(location.manifest("old")).contains("\"deleted\"", "\"tables\":[]");
         assertThatThrownBy(() -> location.backup("old")).isInstanceOf(BackupConflictException.class);
         assertThatThrownBy(() -> deletion(location.store).begin(ID, true))
@@ -101,9 +104,10 @@ class BackupDeletionTest {
         List<StoredObject> begun = location.allObjects();
         deletion(location.store).begin(ID, true);
         assertThat(location.allObjects()).isEqualTo(begun);
-        deletion(location.store).finish(ID, new RecordingControl());
+        deletion(location.store).finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         List<StoredObject> finished = location.allObjects();
-        CleanupResult again = deletion(location.store).finish(ID, new RecordingControl());
+        CleanupResult again = deletion(location.store)
+                .finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(again).isEqualTo(new CleanupResult(List.of(), List.of(), List.of(), 0, 0, 0, 0, Map.of()));
         assertThat(location.allObjects()).isEqualTo(finished);
     }
@@ -111,7 +115,7 @@ class BackupDeletionTest {
     @Test
     void aBackupThatIsNotDeletedIsNotRemoved() throws Exception {
         List<StoredObject> before = location.allObjects();
-        deletion(location.store).finish(ID, new RecordingControl());
+        deletion(location.store).finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(location.allObjects()).isEqualTo(before);
     }
 
@@ -137,13 +141,14 @@ class BackupDeletionTest {
             dying.setHook(faults);
             boolean ended = ends(() -> {
                 deletion(dying).begin(id, true);
-                deletion(dying).finish(id, new RecordingControl());
+                deletion(dying).finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
             });
             if (location.listedIds().contains(id.value())) {
                 assertThat(location.verify(id.value()).isFine()).isTrue();
             }
             beginAgain(id);
-            deletion(location.store).finish(id, new RecordingControl());
+            deletion(location.store)
+                    .finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
             assertThat(filesAndTombstoneOf(id.value()))
                     .as("after %s", faults)
                     .containsExactly(manifestName(id.value()));
@@ -166,7 +171,8 @@ class BackupDeletionTest {
             FaultInjector faults = fault.apply(step);
             MemoryStore dying = location.store.newClient();
             dying.setHook(faults);
-            boolean ended = ends(() -> deletion(dying).finish(id, new RecordingControl()));
+            boolean ended = ends(() -> deletion(dying)
+                    .finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl()));
             location.cleanUp();
             assertThat(filesAndTombstoneOf(id.value()))
                     .as("after %s", faults)
@@ -183,9 +189,11 @@ class BackupDeletionTest {
         List<StoredObject> other = of("new");
         deletion(location.store).begin(ID, true);
         JobControl stopped = new RecordingControl(3, JobStoppedException.Reason.CLOSING);
-        assertThatThrownBy(() -> deletion(location.store).finish(ID, stopped)).isInstanceOf(JobStoppedException.class);
+        assertThatThrownBy(() ->
+                        deletion(location.store).finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, stopped))
+                .isInstanceOf(JobStoppedException.class);
         assertThat(location.manifest("old")).contains("\"deleting\"");
-        deletion(location.store).finish(ID, new RecordingControl());
+        deletion(location.store).finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(filesAndTombstoneOf("old")).containsExactly(manifestName("old"));
         assertThat(of("new")).isEqualTo(other);
     }
@@ -195,7 +203,12 @@ class BackupDeletionTest {
         location.crashAfter("PUT_IF_ABSENT " + manifestName("third"), TestLocation.NODE, "third");
         assertThat(location.names()).contains(lockName("third"), manifestName("third"));
         deletion(location.store).begin(new BackupId("third"), true);
-        deletion(location.store).finish(new BackupId("third"), new RecordingControl());
+        deletion(location.store)
+                .finish(
+                        List.of(new BackupId("third")),
+                        Optional.empty(),
+                        SweepReadPolicy.ALWAYS,
+                        new RecordingControl());
         assertThat(filesAndTombstoneOf("third")).containsExactly(manifestName("third"));
     }
 
@@ -208,7 +221,7 @@ class BackupDeletionTest {
             PauseAt pause = new PauseAt(step, id);
             MemoryStore slow = location.store.newClient();
             slow.setHook(pause);
-            deletion(slow).finish(id, new RecordingControl());
+            deletion(slow).finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
             if (pause.steps < step) {
                 assertThat(step).isGreaterThan(10);
                 return;
@@ -234,7 +247,8 @@ class BackupDeletionTest {
         public void before(MemoryStore.Operation operation, String name) throws IOException {
             if (++steps == pausedAt) {
                 try {
-                    deletion(location.store).finish(id, new RecordingControl());
+                    deletion(location.store)
+                            .finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
                     location.backup(id + "~2");
                 } catch (IOException | RuntimeException e) {
                     throw e;
@@ -253,7 +267,8 @@ class BackupDeletionTest {
         location.write(manifestName("old"), manifest);
         deletion(location.store).begin(ID, true);
         assertThat(location.listedIds()).containsExactly("new");
-        CleanupResult removed = deletion(location.store).finish(ID, new RecordingControl());
+        CleanupResult removed = deletion(location.store)
+                .finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(removed.deleted()).containsExactly(ID);
         assertThat(location.names())
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(
@@ -270,7 +285,9 @@ class BackupDeletionTest {
                 .hasMessageContaining(", which may be intact. permission denied");
         assertThat(location.listedIds()).containsExactly("new", "old");
         removal.begin(ID, true);
-        assertThat(removal.finish(ID, new RecordingControl()).deleted()).containsExactly(ID);
+        assertThat(removal.finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl())
+                        .deleted())
+                .containsExactly(ID);
         assertThat(filesAndTombstoneOf("old")).containsExactly(manifestName("old"));
         assertThat(location.verify("new").isFine()).isTrue();
     }
@@ -283,7 +300,7 @@ class BackupDeletionTest {
         BackupDeletion removal = new BackupDeletion(here.context(), here.repository(location.store));
         removal.begin(ID, true);
         assertThat(location.manifest("old")).contains("\"deleting\"", "shard-0-users-old.tar.zst", "\"signature\"");
-        removal.finish(ID, new RecordingControl());
+        removal.finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(location.names()).hasSize(other.size() + 2).contains("shard-7-x-old.tar.zst");
     }
 

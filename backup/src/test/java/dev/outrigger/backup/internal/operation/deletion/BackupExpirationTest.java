@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupExpirationTest {
 
-    private static final RetentionRule KEEP_ONE = new RetentionRule(TestLocation.RULE, 1, Optional.empty());
+    private static final RetentionRule KEEP_ONE =
+            new RetentionRule(TestLocation.RULE, 1, Optional.empty(), Optional.empty(), Optional.empty());
 
     @TempDir
     Path directory;
@@ -43,7 +45,8 @@ class BackupExpirationTest {
     }
 
     private void expire(MemoryStore store) throws IOException {
-        new BackupExpiration(location.context(), location.repository(store), control).run(Optional.of(KEEP_ONE));
+        new BackupExpiration(location.context(), location.repository(store), control, new BackupSummaryCache())
+                .run(Optional.of(KEEP_ONE));
     }
 
     @Test
@@ -57,10 +60,13 @@ class BackupExpirationTest {
     @Test
     void aDryRunChangesNothingAndTellsWhatTheNextRunDeletes() throws Exception {
         List<StoredObject> before = location.allObjects();
-        BackupExpiration expiration =
-                new BackupExpiration(location.context(), location.repository(location.store), control);
+        BackupExpiration expiration = new BackupExpiration(
+                location.context(), location.repository(location.store), control, new BackupSummaryCache());
         List<BackupId> expired = new BackupExpiration(
-                        location.context(), location.repository(location.store).dryRun(), control)
+                        location.context(),
+                        location.repository(location.store).dryRun(),
+                        control,
+                        new BackupSummaryCache())
                 .run(Optional.of(KEEP_ONE));
         CleanupResult removed = location.dryCollection().run(Optional.empty(), expired, SweepReadPolicy.ALWAYS);
         assertThat(location.allObjects()).isEqualTo(before);

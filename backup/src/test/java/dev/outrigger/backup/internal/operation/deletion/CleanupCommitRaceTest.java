@@ -7,6 +7,7 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class CleanupCommitRaceTest {
                         new Interruption(step, () -> committed[0] = ends(writer(place, place.store.newClient())));
                 MemoryStore collecting = place.store.newClient();
                 collecting.setHook(interruption);
-                place.locationCleanup(collecting).run(Optional.of(ID));
+                place.locationCleanup(collecting).run(Optional.of(ID), List.of(), SweepReadPolicy.ALWAYS);
                 if (!interruption.happened) {
                     break;
                 }

@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
@@ -38,7 +39,8 @@ class DeletionReasonTest {
     private static final BackupId B1 = new BackupId("b1");
     private static final String WHEN = "at 2026-01-01T00:00:00Z on node node-1 by ";
     private static final String REQUEST = "an operator's request for this backup";
-    private static final RetentionRule KEEP_ONE = new RetentionRule(TestLocation.RULE, 1, Optional.of(Duration.ZERO));
+    private static final RetentionRule KEEP_ONE =
+            new RetentionRule(TestLocation.RULE, 1, Optional.of(Duration.ZERO), Optional.empty(), Optional.empty());
 
     private TestLocation location;
     private BackupRepository repository;
@@ -192,6 +194,6 @@ class DeletionReasonTest {
     }
 
     private BackupExpiration expiration(BackupRepository at) {
-        return new BackupExpiration(location.context(), at, JobControl.NONE);
+        return new BackupExpiration(location.context(), at, JobControl.NONE, new BackupSummaryCache());
     }
 }

@@ -6,6 +6,7 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import java.io.IOException;
@@ -44,7 +45,8 @@ class DryRunTest {
 
         BackupDeletion real = new BackupDeletion(location.context(), repository);
         real.begin(B1, false);
-        assertThat(counted).isEqualTo(real.finish(B1, JobControl.NONE));
+        assertThat(counted)
+                .isEqualTo(real.finish(List.of(B1), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE));
         assertThat(counted.files()).isEqualTo(5);
     }
 
@@ -61,8 +63,9 @@ class DryRunTest {
     }
 
     private CleanupResult collect(BackupRepository at) throws IOException {
-        List<BackupId> expired = new BackupExpiration(location.context(), at, JobControl.NONE)
-                .run(Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())));
+        List<BackupId> expired = new BackupExpiration(location.context(), at, JobControl.NONE, new BackupSummaryCache())
+                .run(Optional.of(
+                        new RetentionRule(TestLocation.RULE, 1, Optional.empty(), Optional.empty(), Optional.empty())));
         return new LocationCleanup(location.context(), at, TestLocation.jobs(), JobControl.NONE)
                 .run(Optional.empty(), expired, SweepReadPolicy.ALWAYS);
     }

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
@@ -79,7 +80,8 @@ class LocationCleanupTest {
                 MemoryStore dying = location.store.newClient();
                 FaultInjector faults = FaultInjector.crashAfter(step++);
                 dying.setHook(faults);
-                collected = ends(() -> location.locationCleanup(dying).run(Optional.empty()));
+                collected = ends(
+                        () -> location.locationCleanup(dying).run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS));
                 location.cleanUp();
                 assertThat(of(id)).as("%s, %s", death, faults).containsExactly(manifestName(id));
                 assertThat(location.unfinished()).isZero();
@@ -101,7 +103,8 @@ class LocationCleanupTest {
             FaultInjector faults = FaultInjector.failAfter(step);
             failing.setHook(faults);
             // A read that fails once is repeated.
-            collected = ends(() -> location.locationCleanup(failing).run(Optional.empty()))
+            collected = ends(() ->
+                            location.locationCleanup(failing).run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS))
                     && faults.startedSteps().size() < step;
             step++;
             location.cleanUp();
@@ -152,7 +155,7 @@ class LocationCleanupTest {
         MemoryStore watched = location.store.newClient();
         FaultInjector steps = FaultInjector.none();
         watched.setHook(steps);
-        location.locationCleanup(watched).run(Optional.empty());
+        location.locationCleanup(watched).run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS);
         assertThat(steps.startedSteps())
                 .contains("READ " + manifestName("kept"))
                 .noneMatch(step -> step.contains("deleted"));
@@ -180,7 +183,7 @@ class LocationCleanupTest {
         location.write("shard-0-lost-b9.tar.zst", "nobody's".getBytes(UTF_8));
         List<StoredObject> before = location.allObjects();
         int unfinished = location.unfinished();
-        CleanupResult tried = location.dryCollection().run(Optional.empty());
+        CleanupResult tried = location.dryCollection().run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS);
         assertThat(location.allObjects()).isEqualTo(before);
         assertThat(location.unfinished()).isEqualTo(unfinished).isPositive();
         assertThat(tried.deleted()).containsExactly(new BackupId("deleted"));
@@ -273,7 +276,7 @@ class LocationCleanupTest {
         location.backup(deleted.value());
         new BackupDeletion(location.context(), location.repository(location.store)).begin(deleted, true);
         CleanupResult collected = location.locationCleanup(location.refusingToRead(manifestName("kept")))
-                .run(Optional.empty());
+                .run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS);
         assertThat(collected.leftAlone()).containsExactly(new BackupId("kept"));
         assertThat(collected.deleted()).containsExactly(deleted);
         assertThat(location.verify("kept").isFine()).isTrue();
@@ -284,11 +287,15 @@ class LocationCleanupTest {
         crashesLate(TestLocation.NODE, "dead");
         List<StoredObject> before = location.allObjects();
         MemoryStore refusing = location.refusingToRead(lockName("dead"));
-        assertThat(location.locationCleanup(refusing).run(Optional.empty()).leftAlone())
+        assertThat(location.locationCleanup(refusing)
+                        .run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS)
+                        .leftAlone())
                 .containsExactly(DEAD);
         assertThat(location.allObjects()).isEqualTo(before);
         location.locationCleanup(refusing).requireUnfinished(DEAD);
-        assertThat(location.locationCleanup(refusing).run(Optional.of(DEAD)).givenUp())
+        assertThat(location.locationCleanup(refusing)
+                        .run(Optional.of(DEAD), List.of(), SweepReadPolicy.ALWAYS)
+                        .givenUp())
                 .containsExactly(DEAD);
         assertThat(of("dead")).containsExactly(manifestName("dead"));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.RequestRounds;
@@ -49,7 +50,9 @@ class ParallelRemovalTest {
         backUpAndDelete(ID, "wide");
 
         try (RequestRounds recorded = RequestRounds.at(location.store)) {
-            assertThat(deletion.finish(ID, JobControl.NONE).files()).isEqualTo(SHARDS + 1);
+            assertThat(deletion.finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE)
+                            .files())
+                    .isEqualTo(SHARDS + 1);
             Request metadata = new Request(Operation.DELETE, "wide-b1-metadata.json");
             assertThat(recorded.requests())
                     .filteredOn(request -> request.operation() != Operation.LIST
@@ -70,7 +73,8 @@ class ParallelRemovalTest {
         }
 
         try (RequestRounds recorded = RequestRounds.at(location.store)) {
-            assertThat(deletion.finish(ids, Optional.empty(), JobControl.NONE).deleted())
+            assertThat(deletion.finish(ids, Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE)
+                            .deleted())
                     .isEqualTo(ids);
             assertThat(recorded.rounds()).hasSizeLessThan(4 * ids.size());
         }
@@ -87,7 +91,7 @@ class ParallelRemovalTest {
         }
         long bytes = 7L + location.content("users-b1-metadata.json").length;
 
-        CleanupResult removed = deletion.finish(ID, JobControl.NONE);
+        CleanupResult removed = deletion.finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE);
 
         assertThat(removed.files()).isEqualTo(2);
         assertThat(removed.bytes()).isEqualTo(bytes);

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -154,7 +155,8 @@ class RestoreDeletionRaceTest {
     @Test
     void theMarkersOfADeletedBackupAreRemoved() throws Exception {
         delete(location.store);
-        new BackupDeletion(location.context(), location.repository(location.store)).finish(ID, new RecordingControl());
+        new BackupDeletion(location.context(), location.repository(location.store))
+                .finish(List.of(ID), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         assertThat(location.names()).containsExactly(manifestName("b1"));
         new BackupMarkers(location.store)
                 .write(new BackupMarker(RESTORE, "node-2", Optional.empty(), TestLocation.START));

@@ -293,8 +293,12 @@ class DamagedBackupTest {
                     manifest.status(),
                     manifest.capabilities(),
                     "s3://memory",
-                    List.of(ManifestTable.completed(
-                            RestoreFixture.ORDERS, orders.metadata().orElseThrow(), shards)),
+                    List.of(new ManifestTable(
+                            RestoreFixture.ORDERS,
+                            Optional.empty(),
+                            Optional.of(orders.metadata().orElseThrow()),
+                            shards,
+                            Optional.empty())),
                     Optional.empty(),
                     Optional.empty());
             byte[] archive = content(right.file().name());

@@ -182,7 +182,13 @@ class FullDiskJobsTest {
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
         BackupRequest request = new BackupRequest(
-                ID, location, wanted, "token", Instant.parse("2026-11-01T02:03:04.567Z"), Optional.empty());
+                ID,
+                location,
+                wanted,
+                "token",
+                Instant.parse("2026-11-01T02:03:04.567Z"),
+                Optional.empty(),
+                BackupRequest.Requester.OPERATOR);
         return new BackupAttempt(
                 context,
                 new LocalTableWriter(),

@@ -98,7 +98,8 @@ public final class RestoreFixture {
                 List.of(),
                 "token",
                 Instant.parse("2026-11-01T02:03:04.567Z"),
-                Optional.empty());
+                Optional.empty(),
+                BackupRequest.Requester.OPERATOR);
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
         new BackupAttempt(
                         context,

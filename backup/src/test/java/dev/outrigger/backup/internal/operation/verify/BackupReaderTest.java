@@ -20,6 +20,7 @@ import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.DamagedFileState;
 import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
@@ -234,7 +235,7 @@ class BackupReaderTest {
         try {
             BackupDeletion removal = new BackupDeletion(location.context(), location.repository(location.store));
             removal.begin(new BackupId(id), true);
-            removal.finish(new BackupId(id), new RecordingControl());
+            removal.finish(List.of(new BackupId(id)), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
         } catch (RejectedRequestException e) {
             assertThat(e.reason()).isEqualTo(Reason.NOT_FOUND); // The first check found it deleted.
         }

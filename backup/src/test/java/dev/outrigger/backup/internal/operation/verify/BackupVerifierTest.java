@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
@@ -228,7 +229,7 @@ class BackupVerifierTest {
             try {
                 new BackupDeletion(location.context(), location.repository(location.store)).begin(B1, true);
                 new BackupDeletion(location.context(), location.repository(location.store))
-                        .finish(B1, new RecordingControl());
+                        .finish(List.of(B1), Optional.empty(), SweepReadPolicy.ALWAYS, new RecordingControl());
                 assertThat(location.names()).containsExactly(manifestName("b1")); // the tombstone
             } catch (Exception e) {
                 throw new AssertionError(e);

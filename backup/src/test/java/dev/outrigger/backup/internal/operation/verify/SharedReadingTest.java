@@ -25,6 +25,7 @@ import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
+import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
@@ -435,7 +436,7 @@ class SharedReadingTest {
     private void delete(String id) throws Exception {
         BackupDeletion deletion = new BackupDeletion(location.context(), repository());
         deletion.begin(new BackupId(id), true);
-        deletion.finish(new BackupId(id), JobControl.NONE);
+        deletion.finish(List.of(new BackupId(id)), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE);
     }
 
     private List<Outcome> outcomes(String id) throws IOException {

@@ -43,7 +43,7 @@ class PieceCutterTest {
         add("lång/" + "x".repeat(200), MAX + 1);
         IntStream.range(0, 100).forEach(i -> add("small-" + i, i * 160));
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        writer().write(whole, header(NOW), shardFiles());
+        writer().write(whole, header(NOW), shardFiles(), KnownFileSkipping.NONE);
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
 
         List<ByteBuffer> pieces = cut(NOW);

@@ -22,7 +22,7 @@ class BackupTotalsTest {
         totals.add(new Manifest(
                 new BackupId("b1"),
                 TestLocation.START,
-                Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty())),
+                Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty(), Optional.empty())),
                 TestLocation.PRODUCT,
                 "token",
                 ManifestStatus.COMPLETED,

@@ -156,7 +156,11 @@ class CalendarExpirationTest {
     }
 
     private List<String> expire(BackupPolicy policy, MemoryStore store) throws IOException {
-        return new BackupExpiration(location.context(), location.repository(store), new RecordingControl())
+        return new BackupExpiration(
+                        location.context(),
+                        location.repository(store),
+                        new RecordingControl(),
+                        new BackupSummaryCache())
                 .run(RetentionRule.of(policy)).stream().map(BackupId::value).toList();
     }
 

@@ -77,8 +77,9 @@ class CopiesBeforeChangeTest {
     }
 
     private List<BackupId> expire(BackupRepository through) throws IOException {
-        return new BackupExpiration(location.context(), through, control)
-                .run(Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())));
+        return new BackupExpiration(location.context(), through, control, new BackupSummaryCache())
+                .run(Optional.of(
+                        new RetentionRule(TestLocation.RULE, 1, Optional.empty(), Optional.empty(), Optional.empty())));
     }
 
     private List<String> afterRetention() throws Exception {
@@ -245,7 +246,7 @@ class CopiesBeforeChangeTest {
     @Test
     void aDeletionByWriterLeavesTheEarlierBackup() throws Exception {
         find("b3", "b4");
-        new BackupExpiration(location.context(), repository, control)
+        new BackupExpiration(location.context(), repository, control, new BackupSummaryCache())
                 .run(new BackupSelection(WRITER, Optional.empty(), Optional.empty(), false));
         assertThat(location.listedIds()).containsExactly("b4", "b3");
         assertThat(control.messages()).contains("backup b3 stays: " + REASON);

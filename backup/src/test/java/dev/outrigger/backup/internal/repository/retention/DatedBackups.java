@@ -61,7 +61,7 @@ final class DatedBackups {
         return new BackupContents(
                 new BackupId("b" + sequence),
                 requested,
-                Optional.of(new BackupOrigin(new WriterName(TestLocation.NODE), sequence, rule)),
+                Optional.of(new BackupOrigin(new WriterName(TestLocation.NODE), sequence, rule, Optional.empty())),
                 TestLocation.PRODUCT,
                 tables,
                 isPartial,

@@ -70,14 +70,21 @@ class ForgottenSettingGuardTest {
     @Test
     void aDryRunRecordsNothing() throws Exception {
         new BackupExpiration(
-                        location.context(), location.repository(location.store).dryRun(), new RecordingControl())
+                        location.context(),
+                        location.repository(location.store).dryRun(),
+                        new RecordingControl(),
+                        new BackupSummaryCache())
                 .run(LAST);
 
         assertThat(location.names()).isEmpty();
     }
 
     private Object expire(ForgottenSettingGuard settings, MemoryStore store) throws IOException {
-        return new BackupExpiration(location.context(), location.repository(store), new RecordingControl())
+        return new BackupExpiration(
+                        location.context(),
+                        location.repository(store),
+                        new RecordingControl(),
+                        new BackupSummaryCache())
                 .run(settings);
     }
 

@@ -38,7 +38,7 @@ class RetentionTest {
     private static final RuleName RULE = new RuleName("default");
 
     private static RetentionRule keepLast(long newer) {
-        return new RetentionRule(RULE, newer, Optional.empty());
+        return new RetentionRule(RULE, newer, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -235,13 +235,20 @@ class RetentionTest {
         Optional<Duration> week = Optional.of(Duration.ofDays(7));
         assertThat(RetentionRule.of(daily)).isEmpty();
         assertThat(RetentionRule.of(daily.keepLast(3))).contains(keepLast(3));
-        assertThat(RetentionRule.of(daily.keepFor(Duration.ofDays(7)))).contains(new RetentionRule(RULE, 7, week));
+        assertThat(RetentionRule.of(daily.keepFor(Duration.ofDays(7))))
+                .contains(new RetentionRule(RULE, 7, week, Optional.empty(), Optional.empty()));
         assertThat(RetentionRule.of(daily.keepFor(Duration.ofDays(7)).keepLast(9)))
-                .contains(new RetentionRule(RULE, 9, week));
+                .contains(new RetentionRule(RULE, 9, week, Optional.empty(), Optional.empty()));
         assertThat(RetentionRule.of(daily.keepFor(Duration.ofHours(25)).rule("hourly")))
-                .contains(new RetentionRule(new RuleName("hourly"), 2, Optional.of(Duration.ofHours(25))));
+                .contains(new RetentionRule(
+                        new RuleName("hourly"),
+                        2,
+                        Optional.of(Duration.ofHours(25)),
+                        Optional.empty(),
+                        Optional.empty()));
         BackupPolicy manual = BackupPolicy.at("s3://bucket").keepFor(Duration.ofDays(7));
-        assertThat(RetentionRule.of(manual.keepLast(2))).contains(new RetentionRule(RULE, 2, week));
+        assertThat(RetentionRule.of(manual.keepLast(2)))
+                .contains(new RetentionRule(RULE, 2, week, Optional.empty(), Optional.empty()));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RetentionRule.of(manual))
                 .withMessage(

@@ -183,7 +183,8 @@ class YearOfPiecesTest {
         now = TestLocation.START.plus(Duration.ofDays(day - 1L));
         replaceFiles(FILES * percent / 100);
         uploaded += backUp("day" + day);
-        BackupExpiration expiration = new BackupExpiration(context, repository, JobControl.NONE);
+        BackupExpiration expiration =
+                new BackupExpiration(context, repository, JobControl.NONE, new BackupSummaryCache());
         List<BackupId> expired = expiration.run(RetentionRule.of(POLICY));
         if (daily) {
             new LocationCleanup(context, repository.knowing(tombstones), TestLocation.jobs(), JobControl.NONE)
@@ -217,7 +218,13 @@ class YearOfPiecesTest {
     /** Returns the bytes of the pieces that the backup has uploaded. */
     private long backUp(String id) throws Exception {
         BackupRequest request = new BackupRequest(
-                new BackupId(id), repository.location(), List.of(), "token-" + id, now, Optional.of(TestLocation.RULE));
+                new BackupId(id),
+                repository.location(),
+                List.of(),
+                "token-" + id,
+                now,
+                Optional.of(TestLocation.RULE),
+                BackupRequest.Requester.OPERATOR);
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
         new BackupAttempt(context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE)
                 .run();

@@ -27,6 +27,7 @@ import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -238,7 +239,7 @@ class SeriesTest {
     void theDryRunOfACollectionCountsThePiecesOfADeadWriter() throws Exception {
         location.crashAfter("COMMIT shard-0-users-b1.pieces", "node-1", "b1");
 
-        CleanupResult dry = location.dryCollection().run(Optional.empty());
+        CleanupResult dry = location.dryCollection().run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS);
         assertThat(pieces()).isNotEmpty();
         CleanupResult real = location.cleanUp();
 
@@ -309,8 +310,13 @@ class SeriesTest {
                         "node-1",
                         "b2")
                 .run();
-        new BackupExpiration(location.context(), location.repository(location.store), JobControl.NONE)
-                .run(Optional.of(new RetentionRule(TestLocation.RULE, 1, Optional.empty())));
+        new BackupExpiration(
+                        location.context(),
+                        location.repository(location.store),
+                        JobControl.NONE,
+                        new BackupSummaryCache())
+                .run(Optional.of(
+                        new RetentionRule(TestLocation.RULE, 1, Optional.empty(), Optional.empty(), Optional.empty())));
 
         assertThat(location.verify("b2").isFine()).isFalse();
         assertThat(location.listedIds()).contains("good");
@@ -459,9 +465,11 @@ class SeriesTest {
                 failingAt(Operation.DELETE, "pieces/", new StoreException(StoreException.Kind.WAIT, "slow down"));
         BackupDeletion first = new BackupDeletion(location.context(), location.repository(failing));
         first.begin(id, true);
-        assertThatThrownBy(() -> first.finish(id, JobControl.NONE)).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> first.finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE))
+                .isInstanceOf(StoreException.class);
 
-        new BackupDeletion(location.context(), location.repository(location.store)).finish(id, JobControl.NONE);
+        new BackupDeletion(location.context(), location.repository(location.store))
+                .finish(List.of(id), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE);
 
         assertThat(pieces()).isEmpty();
     }
@@ -557,7 +565,7 @@ class SeriesTest {
     private void delete(String id) throws Exception {
         BackupDeletion deletion = new BackupDeletion(location.context(), location.repository(location.store));
         deletion.begin(new BackupId(id), true);
-        deletion.finish(new BackupId(id), JobControl.NONE);
+        deletion.finish(List.of(new BackupId(id)), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE);
     }
 
     private void assertThatOnlyTheRunsRemainOf(String... ids) throws Exception {

@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -368,7 +369,7 @@ class SinglePiecesTest {
 
     private CleanupResult delete(String id) throws Exception {
         markDeleted(id);
-        return deletion().finish(new BackupId(id), JobControl.NONE);
+        return deletion().finish(List.of(new BackupId(id)), Optional.empty(), SweepReadPolicy.ALWAYS, JobControl.NONE);
     }
 
     /** On one thread, so that a pause stops all of it. */
