@@ -60,13 +60,13 @@ public final class CatalogRoutes {
             .field("backup_id", JsonSchema.string())
             .field("job_id", JsonSchema.string())
             .field("status", JsonSchema.enumOf("running", "deleting"))
-            .optional("warnings", DestructiveRequestTypoCheck.WARNINGS)
+            .optional("warnings", DestructiveRequest.WARNINGS)
             .named("BackupJob");
 
     private static final JsonSchema CLEANUP_JOB = JsonSchema.object()
             .field("job_id", JsonSchema.string())
             .field("status", JsonSchema.enumOf("running"))
-            .optional("warnings", DestructiveRequestTypoCheck.WARNINGS);
+            .optional("warnings", DestructiveRequest.WARNINGS);
 
     private static final JsonSchema RESTORE = JsonSchema.object()
             .field("restore_id", JsonSchema.string())
@@ -89,7 +89,7 @@ public final class CatalogRoutes {
             .error(503, BackupRoutes.NO_STORE);
 
     private static final Operation AT_LOCATION = AT_STORE.error(400, "The location is malformed.");
-    private static final Operation DESTRUCTIVE = AT_STORE.error(400, DestructiveRequestTypoCheck.REFUSED);
+    private static final Operation DESTRUCTIVE = AT_STORE.error(400, DestructiveRequest.REFUSED);
     private static final String ALSO_IN_BODY = " The body {\"dry_run\":true} does the same.";
 
     private static final Operation OF_BACKUP = AT_LOCATION
@@ -320,7 +320,7 @@ public final class CatalogRoutes {
     }
 
     private Response delete(Request request) throws IOException, RejectedRequestException {
-        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, DELETE);
+        DestructiveRequest checked = DestructiveRequest.of(request, DELETE);
         BackupId id = id(request);
         Location location = location(request);
         boolean unfinished = flag(request, "unfinished");
@@ -344,7 +344,7 @@ public final class CatalogRoutes {
     }
 
     private Response cleanUp(Request request) throws RejectedRequestException, IOException {
-        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, CLEANUP);
+        DestructiveRequest checked = DestructiveRequest.of(request, CLEANUP);
         Location location = bodyLocation(request);
         boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
@@ -354,7 +354,7 @@ public final class CatalogRoutes {
     }
 
     private Response deleteSelected(Request request) throws RejectedRequestException, IOException {
-        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, DELETE_SELECTED);
+        DestructiveRequest checked = DestructiveRequest.of(request, DELETE_SELECTED);
         Location location = location(request);
         String writer = request.query()
                 .first("writer")
@@ -378,7 +378,7 @@ public final class CatalogRoutes {
         }
     }
 
-    private Response accepted(Task job, DestructiveRequestTypoCheck checked) {
+    private Response accepted(Task job, DestructiveRequest checked) {
         return jobResponse.accepted(
                 job,
                 JsonWriter.object(json -> checked.writeWarnings(

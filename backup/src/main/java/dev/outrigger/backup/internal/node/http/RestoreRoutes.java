@@ -45,7 +45,7 @@ public final class RestoreRoutes {
             .optional("restored_bytes", JsonSchema.integer())
             .optional("usable_bytes", JsonSchema.integer().nullable())
             .optional("estimated_seconds", JsonSchema.integer().nullable())
-            .optional("warnings", DestructiveRequestTypoCheck.WARNINGS)
+            .optional("warnings", DestructiveRequest.WARNINGS)
             .named("RestoreOrdered");
 
     private static final JsonSchema DRY_RUN = JsonSchema.enumOf("files", "metadata", "data", "true", "false");
@@ -70,10 +70,7 @@ public final class RestoreRoutes {
                             + " Warnings also name the files that backups leave out and that the restore would delete with the replaced table.")
             .responses(200, "The dry run found no problem.", Response.JSON, OUTCOME)
             .responses(202, "The job is accepted.", Response.JSON, OUTCOME)
-            .error(
-                    400,
-                    DestructiveRequestTypoCheck.REFUSED
-                            + " This status is also returned if a table is not in the backup.")
+            .error(400, DestructiveRequest.REFUSED + " This status is also returned if a table is not in the backup.")
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(409, "A table exists or is in use, or the backup is being deleted, or is archived.")
@@ -107,7 +104,7 @@ public final class RestoreRoutes {
     }
 
     private Response restore(Request request) throws Exception {
-        DestructiveRequestTypoCheck checked = DestructiveRequestTypoCheck.of(request, OPERATION);
+        DestructiveRequest checked = DestructiveRequest.of(request, OPERATION);
         Optional<DryRunDepth> depth = checked.depth();
         RestoreRequest restore = ErrorMapping.parse(() -> read(BackupRequestBody.object(request)));
         jobResponse.requireAccepting();
@@ -124,8 +121,7 @@ public final class RestoreRoutes {
                 checked.withWarnings(submitted.warnings())::writeWarnings);
     }
 
-    private Response dryRun(RestoreRequest restore, DryRunDepth depth, DestructiveRequestTypoCheck checked)
-            throws Exception {
+    private Response dryRun(RestoreRequest restore, DryRunDepth depth, DestructiveRequest checked) throws Exception {
         RestoreService.CheckedRestore found = service.dryRun(restore, depth);
         RestorePreview preview = found.preview();
         OptionalLong usable = preview.usableBytes();

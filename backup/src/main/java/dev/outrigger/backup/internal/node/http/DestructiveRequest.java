@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param dryRuns all values of {@code dry_run}, in the query and in the body
  * @param warnings name what is ignored
  */
-record DestructiveRequestTypoCheck(List<String> dryRuns, List<String> warnings) {
+record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
 
     static final JsonSchema WARNINGS = JsonSchema.listOf(JsonSchema.string());
 
@@ -55,7 +55,7 @@ record DestructiveRequestTypoCheck(List<String> dryRuns, List<String> warnings) 
      * @param operation has the known query parameters and fields
      * @throws ProblemException with 400 and the right name
      */
-    static DestructiveRequestTypoCheck of(Request request, Operation operation) {
+    static DestructiveRequest of(Request request, Operation operation) {
         List<String> parameters =
                 operation.parameters().stream().map(Parameter::name).toList();
         List<String> fields = knownFields(operation);
@@ -81,7 +81,7 @@ record DestructiveRequestTypoCheck(List<String> dryRuns, List<String> warnings) 
             String text = new String(request.body(), UTF_8).replace("\0", "");
             checkText(text, parameters).ifPresent(warnings::add);
         }
-        return new DestructiveRequestTypoCheck(
+        return new DestructiveRequest(
                 DryRunGuard.values(request, body, DRY_RUN),
                 warnings.stream().limit(MAX_WARNINGS).toList());
     }
@@ -148,7 +148,7 @@ record DestructiveRequestTypoCheck(List<String> dryRuns, List<String> warnings) 
 
     /** Returns how much the dry run of a restore checks; empty if the request is not a dry run. */
     Optional<DryRunDepth> depth() {
-        return only(dryRuns.stream().map(DestructiveRequestTypoCheck::depth)).flatMap(depth -> depth);
+        return only(dryRuns.stream().map(DestructiveRequest::depth)).flatMap(depth -> depth);
     }
 
     private static Optional<DryRunDepth> depth(String word) {
@@ -168,8 +168,8 @@ record DestructiveRequestTypoCheck(List<String> dryRuns, List<String> warnings) 
     }
 
     /** Returns a copy with more warnings, before those about names. */
-    DestructiveRequestTypoCheck withWarnings(List<String> more) {
-        return new DestructiveRequestTypoCheck(
+    DestructiveRequest withWarnings(List<String> more) {
+        return new DestructiveRequest(
                 dryRuns, Stream.concat(more.stream(), warnings.stream()).toList());
     }
 
