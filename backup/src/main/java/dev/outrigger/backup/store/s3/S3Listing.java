@@ -81,7 +81,11 @@ final class S3Listing {
         String before = "";
         for (S3Object object : pages.next()) {
             String name = bucket.nameOf(object.key());
-            if (name.startsWith(request.prefix()) && ObjectName.isValid(name)) {
+            // S3Proxy lists a running upload as NAME-UUID. Any other object without an ETag must fail the listing, or
+            // it would be overlooked.
+            boolean uploading =
+                    S3Bucket.version(object.eTag()).isEmpty() && name.matches(".+-\\w{8}(-\\w{4}){3}-\\w{12}");
+            if (name.startsWith(request.prefix()) && ObjectName.isValid(name) && !uploading) {
                 if (!mayFollow(name, before)) {
                     bucket.caveats().listedUnsorted();
                     if (pages.continuesByName()) { // That would skip the smaller names that are not on this page.

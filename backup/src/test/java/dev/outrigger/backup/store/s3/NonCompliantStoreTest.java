@@ -105,6 +105,18 @@ class NonCompliantStoreTest {
     }
 
     @Test
+    void onlyTheTemporaryFileOfAnUploadMayBeListedWithoutAnETag() throws Exception {
+        store.putIfAbsent(new ObjectName("a.index-4bd97f54-0a91-424e-b4ef-282c356502dd"), HELLO);
+        store.putIfAbsent(new ObjectName("b.index"), HELLO);
+        assertThat(store.list("a", "", 10)).hasSize(1);
+
+        proxy.plan((step, nth) -> Fault.NO_ETAG);
+
+        assertThat(store.list("a", "", 10)).isEmpty();
+        assertThatThrownBy(() -> store.list("b", "", 10)).hasMessageContaining("has sent no ETag for b.index");
+    }
+
+    @Test
     void aReadContinuesWhereItWasCut() throws Exception {
         store.putIfAbsent(NAME, LARGE);
         proxy.plan((step, nth) -> step == RequestType.GET ? Fault.REPLY_BROKEN : Fault.NONE);
