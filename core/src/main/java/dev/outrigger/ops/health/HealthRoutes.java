@@ -228,6 +228,7 @@ public final class HealthRoutes {
                 AsyncResponse.class,
                 ConnectivityStatus.class,
                 EventLoopScheduler.class,
+                HealthRoutes.class,
                 MemberStatus.class,
                 OverallStatus.class,
                 PercentDecoding.class,

@@ -1,11 +1,10 @@
 package dev.outrigger.ops.health;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.health.internal.ManualExecutor;
-import dev.outrigger.health.internal.ManualMonitor;
-import dev.outrigger.ops.ManualScheduler;
 import dev.outrigger.testing.Systems;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,32 +14,31 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/** Initialises all classes for health while the heap is full, and then lets a check fail. Fails itself if that is not reported. */
+/**
+ * Initialises all classes for health while the heap is full. Then it lets a check fail and the monitor stall, and fails itself unless the
+ * probes report both.
+ */
 final class NodeWithoutFurtherClasses {
 
     private NodeWithoutFurtherClasses() {}
 
     public static void main(String[] args) throws Exception {
         AtomicReference<HealthResult> engine = new AtomicReference<>(HealthResult.healthy());
-        ManualMonitor monitor = new ManualMonitor(
-                HealthMonitor.builder().check("engine", CheckOptions.readiness(), () -> engine.get()));
-        monitor.runDueChecks();
-        HealthRoutes routes = HealthRoutes.of(
-                "node0",
-                monitor.healthMonitor,
-                new ManualExecutor(),
-                new ManualScheduler(monitor.clock),
-                monitor.clock);
-        routes.warmUp();
+        ProbeClient node =
+                new ProbeClient(HealthMonitor.builder().check("engine", CheckOptions.readiness(), () -> engine.get()));
+        node.monitor.runDueChecks();
 
         initialiseWithoutMemory(load(Path.of(args[0])));
 
         engine.set(HealthResult.unhealthy("broken"));
-        monitor.advanceAndRun(Duration.ofMinutes(1));
-        List<String> reasons = routes.report().reasons();
-        if (!reasons.equals(List.of("check:engine"))) {
-            throw new IllegalStateException("reasons: " + reasons + " (expected: check:engine)");
-        }
+        node.monitor.advanceAndRun(Duration.ofMinutes(1));
+        assertThat(node.routes.report().reasons()).containsExactly("check:engine");
+        assertThat(node.get("/ready")).startsWith("503").contains("check:engine");
+        assertThat(node.get("/ready?verbose")).startsWith("503").contains("broken");
+        assertThat(node.get("/health")).startsWith("200").contains("broken");
+
+        node.advance(Duration.ofSeconds(10));
+        assertThat(node.get("/ready")).startsWith("503").contains("monitor_stalled");
     }
 
     /** Loads the classes, since a class that cannot be loaded for lack of memory is loaded later. */
