@@ -29,13 +29,13 @@ final class ToolException extends RuntimeException {
                 "s3-region",
                 "The region comes from --s3-region or AWS_REGION, or for restore from OUTRIGGER_S3_REGION.");
 
-        /** Matches the name as a word of its own, and not within a host name or a path. */
+        /** Matches the name as a word of its own, whatever the punctuation around it, but not within a host name or a path. */
         private final Pattern word;
 
         private final String sources;
 
         StoreSetting(String name, String sources) {
-            this.word = Pattern.compile("(?<= )" + name + "(?=[,.]?( |$))");
+            this.word = Pattern.compile("(?<![^\\s(])" + name + "(?=[,.:;)]*(\\s|$))");
             this.sources = sources;
         }
     }
