@@ -148,7 +148,10 @@ public final class LocationCleanup {
             return report.finish(orphans);
         }
 
-        /** Cleans up one lock or manifest, and ignores other objects. A backup's lock sorts before its manifest, so it is visited first. */
+        /**
+         * Cleans up one lock or manifest, and ignores other objects. A cleanup needs the content of a lock, so it reads the lock itself
+         * instead of asking {@code StoredManifests}. The order is the same, because a backup's lock sorts before its manifest.
+         */
         private void collect(RepositoryFileName file, StoredObject object) throws IOException {
             control.throwIfStopped();
             if (file instanceof LockName lock) {

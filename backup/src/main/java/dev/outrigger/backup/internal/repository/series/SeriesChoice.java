@@ -18,11 +18,13 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ParallelRequest;
 import dev.outrigger.backup.internal.repository.StoredLock;
+import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.store.Expiry;
 import dev.outrigger.backup.store.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -122,15 +124,16 @@ public final class SeriesChoice {
         Set<BackupId> ids =
                 members.get().stream().map(SeriesMarkName.Member::id).collect(Collectors.toSet());
         Set<BackupId> decided = new HashSet<>();
-        boolean isDamaged = hasMark.get();
+        List<VerificationRecordName> results = new ArrayList<>();
         for (RepositoryFileName file : repository.records().filesOf(ids)) {
             if (file instanceof RepositoryFileName.ManifestName manifest) {
                 decided.add(manifest.id());
             } else if (file instanceof VerificationRecordName result && ids.contains(result.id())) {
-                // The store may have taken the result of a verification, and refused or lost the damage marker.
-                isDamaged |= result.outcome() == VerificationRecordName.Outcome.DAMAGED;
+                results.add(result);
             }
         }
+        // The store may have taken the result of a verification, and refused or lost the damage marker.
+        boolean isDamaged = hasMark.get() || new VerificationHistory(results).isDamaged();
         return new State(series, members.get(), decided, isDamaged, lockedUntil.get());
     }
 
