@@ -9,6 +9,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.log.LogQueue;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;
@@ -124,7 +125,7 @@ final class VerdictListenerTest {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(thread -> thread.getKey().getName().equals("outrigger-verdict"))
                 .flatMap(thread -> Stream.of(thread.getValue()))
-                .anyMatch(frame -> frame.getMethodName().equals("flush"));
+                .anyMatch(frame -> frame.getClassName().equals(LogQueue.class.getName()));
     }
 
     @Test

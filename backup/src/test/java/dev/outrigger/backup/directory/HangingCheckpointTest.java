@@ -143,7 +143,7 @@ class HangingCheckpointTest {
         FutureTask<?> backup = inBackground(() -> backUp(tables));
         awaitEntered();
         FutureTask<?> restore = restore(tables);
-        await().until(() -> isWaitingIn("suspend"));
+        await().until(HangingCheckpointTest::aRestoreWaitsForACheckpoint);
 
         released.countDown();
         restore.get();
@@ -348,10 +348,11 @@ class HangingCheckpointTest {
         }
     }
 
-    private static boolean isWaitingIn(String method) {
+    private static boolean aRestoreWaitsForACheckpoint() {
         return Thread.getAllStackTraces().values().stream()
+                .filter(stack ->
+                        Stream.of(stack).anyMatch(frame -> frame.getMethodName().equals("commit")))
                 .flatMap(Stream::of)
-                .anyMatch(frame -> frame.getClassName().equals(CheckpointSnapshots.class.getName())
-                        && frame.getMethodName().equals(method));
+                .anyMatch(frame -> frame.getClassName().equals(CheckpointSnapshots.class.getName()));
     }
 }

@@ -14,6 +14,7 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.concurrent.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,8 +104,10 @@ class PieceWriterTest {
         before(Operation.COMMIT, ".zst", name -> {
             if (name.endsWith("-4.zst")) {
                 isSending.set(true);
+                // The reader waits for this piece, or it has gone on to close the writer.
                 await().until(() -> Stream.of(reader.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().matches("stop|close")));
+                        .anyMatch(frame -> frame.getClassName().equals(Waits.class.getName())
+                                || frame.getMethodName().equals("close")));
             } else if (name.endsWith("-5.zst")) {
                 await().untilTrue(isSending);
                 throw new StoreFullException("full", Location.parse(TestLocation.LOCATION), null);
