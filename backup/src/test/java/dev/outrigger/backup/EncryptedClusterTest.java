@@ -46,7 +46,7 @@ class EncryptedClusterTest {
     }
 
     @Test
-    void membersEncryptRehearseAndRestore() throws Exception {
+    void membersEncryptTestARestoreAndRestore() throws Exception {
         TestCluster.Node first = start(ONLINE.withPrivateKey(), ONLINE.withPrivateKey());
 
         assertThat(first.post("/backup", backupRequest("b1"))).contains("\"status\":\"completed\"");

@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
  * @param interval the time between two backups at the first root; 0 for no schedule
  * @param kept how many scheduled backups to keep
  * @param seriesLength how many scheduled backups share pieces; empty if each is whole
- * @param proofInterval the time between two rehearsals of a restore from the first root; 0 for none
+ * @param testRestoreInterval the time between two test restores from the first root; 0 for none
  * @param keys that sign, encrypt and decrypt backups
  */
 public record BackupOptions(
@@ -44,7 +44,7 @@ public record BackupOptions(
         Duration interval,
         int kept,
         OptionalInt seriesLength,
-        Duration proofInterval,
+        Duration testRestoreInterval,
         KeyOptions keys) {
 
     /** Allows only the directory {@code backups} beside the data. */
@@ -86,7 +86,7 @@ public record BackupOptions(
             roots.add(parseRoot(root));
         }
         Duration interval = line.duration("--backup-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
-        Duration proofInterval = line.duration("--prove-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
+        Duration testRestoreInterval = line.duration("--prove-minutes", ChronoUnit.MINUTES, MAX_MINUTES);
         return new BackupOptions(
                 rootsInUse(roots, settings),
                 parseEndpoint(line.string("--s3-endpoint")),
@@ -94,8 +94,8 @@ public record BackupOptions(
                 interval,
                 line.numberBetween("--backup-keep", 1, MAX_KEPT).orElse(DEFAULT.kept),
                 parseSeriesLength(line, interval),
-                proofInterval,
-                KeyOptions.parse(line, settings, !proofInterval.isZero()));
+                testRestoreInterval,
+                KeyOptions.parse(line, settings, !testRestoreInterval.isZero()));
     }
 
     private static String parseRoot(String root) throws UsageException {
@@ -165,10 +165,10 @@ public record BackupOptions(
         if (seriesLength.isPresent()) {
             policy = policy.incremental(seriesLength.getAsInt());
         }
-        if (!proofInterval.isZero()) {
-            policy = policy.proveEvery(proofInterval);
+        if (!testRestoreInterval.isZero()) {
+            policy = policy.proveEvery(testRestoreInterval);
         }
-        if (!interval.isZero() || !proofInterval.isZero()) {
+        if (!interval.isZero() || !testRestoreInterval.isZero()) {
             builder.policy(policy);
         }
     }

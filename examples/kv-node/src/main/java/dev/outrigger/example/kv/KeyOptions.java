@@ -46,9 +46,9 @@ public record KeyOptions(
 
     /**
      * @param settings may have the keys that the options lack
-     * @param rehearses whether the node restores its backups on a schedule
+     * @param testsRestores whether the node restores its backups on a schedule
      */
-    static KeyOptions parse(CommandLine line, Settings settings, boolean rehearses) throws UsageException {
+    static KeyOptions parse(CommandLine line, Settings settings, boolean testsRestores) throws UsageException {
         List<Path> accepted = new ArrayList<>();
         for (String file : line.strings(ACCEPTED_KEY)) {
             accepted.add(CommandLine.toPath(ACCEPTED_KEY, file));
@@ -74,7 +74,7 @@ public record KeyOptions(
         if (!signs && !accepted.isEmpty()) {
             throw new UsageException(ACCEPTED_KEY + ": without the current key (expected: " + SIGNING_KEY + " too)");
         }
-        if (rehearses && !recipients.isEmpty() && !decrypts) {
+        if (testsRestores && !recipients.isEmpty() && !decrypts) {
             throw new UsageException("--prove-minutes: without a private key (expected: " + IDENTITY
                     + " too, since a test restore decrypts the backup)");
         }

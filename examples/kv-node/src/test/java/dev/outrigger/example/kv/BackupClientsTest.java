@@ -256,7 +256,7 @@ final class BackupClientsTest {
     }
 
     @Test
-    void aRehearsalChangesNothing() {
+    void aTestRestoreChangesNothing() {
         backUp("rehearsed");
         String order = order("rehearsed", ",\"restore_mode\":\"overwrite\"");
         for (String depth : List.of("files", "metadata")) {

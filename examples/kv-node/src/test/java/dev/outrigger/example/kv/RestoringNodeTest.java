@@ -118,7 +118,7 @@ final class RestoringNodeTest {
     }
 
     @Test
-    void aNodeThatIsKilledDuringARehearsalKeepsItsTablesAndNothingElse() {
+    void aNodeThatIsKilledDuringATestRestoreKeepsItsTablesAndNothingElse() {
         // Small shards would be requested before they have a directory.
         NodeContent.writeNoise(node, 32 << 20);
         assertThat(node.post("/api/v1/backup", "{\"backup_id\":\"large\"," + LOCATION + "}")

@@ -124,7 +124,7 @@ class VerifyAllTest {
     }
 
     @Test
-    void aFailedStoreEndsTheScrub() throws Exception {
+    void aFailedStoreEndsTheVerification() throws Exception {
         MemoryStore failing = location.store.newClient();
         failing.setHook(new MemoryStore.Hook() {
             @Override
@@ -150,7 +150,7 @@ class VerifyAllTest {
     }
 
     @Test
-    void aStoppedScrubEnds() {
+    void aStoppedVerificationEnds() {
         assertThatThrownBy(() -> verifyAll(location.store, new RecordingControl(3, JobStoppedException.Reason.CLOSING))
                         .run())
                 .isInstanceOf(JobStoppedException.class);
