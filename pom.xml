@@ -742,7 +742,7 @@
             </properties>
         </profile>
 
-        <!-- The second level: tests with real processes and clients, one at a time. -->
+        <!-- The second level: tests with real processes and clients. They run one at a time, except in the module backup. -->
         <profile>
             <id>integration</id>
             <build>

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -127,13 +128,19 @@ class ArchitectureTest {
 
     @Test
     void thePageAndTheFoldersNameTheSameLayers() throws IOException {
-        List<String> inThePage = Files.readAllLines(ProjectFiles.file("docs/design/architecture.md")).stream()
+        List<String> rows = Files.readAllLines(ProjectFiles.file("docs/design/architecture.md")).stream()
                 .dropWhile(line -> !line.startsWith("| layer |"))
                 .skip(2)
                 .takeWhile(line -> line.startsWith("|"))
-                .map(row -> row.split("\\|")[1].strip().replace(' ', '_').toUpperCase(Locale.ROOT))
                 .toList();
-        assertThat(inThePage).map(Layer::valueOf).containsExactly(Layer.values());
+        assertThat(rows)
+                .map(row -> row.split("\\|")[1].strip().replace(' ', '_').toUpperCase(Locale.ROOT))
+                .map(Layer::valueOf)
+                .containsExactly(Layer.values());
+        for (JavaPackage folder : OURS.getPackage(ROOT + "backup.internal").getSubpackages()) {
+            Layer layer = Layer.of(folder.getClassesInPackageTree().iterator().next());
+            assertThat(rows.get(layer.ordinal())).contains("`backup.internal." + folder.getRelativeName() + "`");
+        }
         assertThat(OURS.stream().filter(type -> type.getName().startsWith(ROOT + "backup.")))
                 .as("each package of the module backup is in one of its layers")
                 .noneMatch(type -> Layer.of(type) == Layer.MODEL);
