@@ -55,7 +55,7 @@ class RecoveryDrillTest {
                     launch(drill, "replacement", SCHEDULE, sameWriter, "BACKUP_WAIT_FOR_RESTORE=true")) {
                 restoreNode(drill, replacement, writer);
                 assertThat(content(replacement.respPort())).isEqualTo(data);
-                assertThat(ids(backups(replacement))).anyMatch(id -> id.startsWith("restored-"));
+                assertThat(ids(backups(replacement))).anyMatch(id -> id.startsWith("manual-"));
                 await("the schedule continues")
                         .until(() -> ids(backups(replacement)).get(0).startsWith("auto-"));
                 removeLeftovers(drill, replacement);
