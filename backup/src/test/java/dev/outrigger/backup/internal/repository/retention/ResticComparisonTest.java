@@ -88,7 +88,7 @@ class ResticComparisonTest {
     }
 
     private static boolean isOnlyOldest(String reasons) {
-        return Stream.of(reasons.split(", ", -1)).allMatch(reason -> reason.contains("the oldest backup"));
+        return Stream.of(reasons.split("\\), ", -1)).allMatch(reason -> reason.contains("the oldest backup"));
     }
 
     private static Map<String, Set<Long>> keptBy(ResticRepository restic, BackupPolicy policy) throws Exception {
