@@ -48,8 +48,13 @@ class FaultsTest {
                 }
                 assertThat(Http.get(port, "/api/v1/status").body()).contains("\"message\":\"All is well\"");
             });
-            logged.put(name, cluster.log(name).length());
         }
+        // A problem that returns within a second of its end is not logged again.
+        await("n1 has logged the end of the last problem").until(() -> {
+            String log = cluster.log("n1");
+            return log.lastIndexOf("the other members are healthy") >= log.lastIndexOf("in the cluster: ");
+        });
+        cluster.names().forEach(name -> logged.put(name, cluster.log(name).length()));
     }
 
     @Test
