@@ -32,7 +32,10 @@ groups:
 
       - alert: DataNodeNotReady
         # The range bridges the gaps of a node that crashes again and again. Kubernetes waits up to five minutes before a restart.
-        expr: last_over_time(outrigger_ready[7m]) == 0
+        # A recovery is an excuse, unless the process keeps restarting, which resets its counters.
+        expr: >-
+          last_over_time(outrigger_ready[7m]) == 0
+          unless (outrigger_waits_for_recovery == 1 unless on (job, instance) resets(outrigger_http_requests_total[2h]) > 2)
         for: 15m
         labels:
           severity: critical
@@ -43,7 +46,7 @@ groups:
 
       - alert: DataNodeRefusesTraffic
         # A node that is not ready refuses traffic too, for example while it starts. DataNodeNotReady is for that.
-        expr: outrigger_takes_traffic == 0 and outrigger_ready == 1
+        expr: outrigger_takes_traffic == 0 and outrigger_ready == 1 unless outrigger_waits_for_recovery == 1
         for: 5m
         labels:
           severity: critical
@@ -53,7 +56,10 @@ groups:
           runbook: docs/troubleshooting.md#datanoderefusestraffic
 
       - alert: ShardsUnavailable
-        expr: outrigger_shards{status="unavailable"} > 0
+        # Recovering shards do not count. Only nodes with named shards have their gauge.
+        expr: >-
+          (outrigger_shards{status="unavailable"} - ignoring (status) group_left outrigger_shards_recovering
+          or outrigger_shards{status="unavailable"}) > 0
         for: 5m
         labels:
           severity: critical
@@ -62,9 +68,19 @@ groups:
           description: 'GET /api/v1/status on any node says which members and shards are affected. First start the members that are down.'
           runbook: docs/troubleshooting.md#shardsunavailable
 
+      - alert: ShardRecoveryStalled
+        expr: outrigger_shard_recovery_stalled_seconds >= 15 * 60
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The recovery of a shard on {{ $labels.instance }} has stalled'
+          description: 'It has made no progress for 15 minutes. GET /?verbose on this node names the shard.'
+          runbook: docs/troubleshooting.md#shardrecoverystalled
+
       - alert: RedundancyLost
         # A host whose shards have a single replica on purpose says so with singleNode(true).
-        expr: outrigger_restart_safe == 0
+        # While a node recovers, the others cannot be spared, but waiting is all that helps.
+        expr: outrigger_restart_safe == 0 unless on (job) outrigger_shards_recovering > 0
         for: 30m
         labels:
           severity: warning

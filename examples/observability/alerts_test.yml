@@ -637,3 +637,72 @@ tests:
               summary: 'n1:8080 is ready, but refuses traffic'
               description: '/health/quick has answered 503 for 5 minutes, so load balancers avoid this node. GET /?verbose on it says why.'
               runbook: 'docs/troubleshooting.md#datanoderefusestraffic'
+  # A recovery that advances for two hours raises nothing: not on the unready node, on the one that refuses traffic, or on the one that waits for them.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_ready{job="db", instance="n1:8080"}'
+        values: '0x120'
+      - series: 'outrigger_waits_for_recovery{job="db", instance="n1:8080"}'
+        values: '1x120'
+      - series: 'outrigger_http_requests_total{job="db", instance="n1:8080", route="/metrics"}'
+        values: '500 0+1x119'
+      - series: 'outrigger_shards{job="db", instance="n1:8080", status="unavailable"}'
+        values: '3x120'
+      - series: 'outrigger_shards_recovering{job="db", instance="n1:8080"}'
+        values: '3x120'
+      - series: 'outrigger_shard_recovery_stalled_seconds{job="db", instance="n1:8080"}'
+        values: '899x120'
+      - series: 'outrigger_ready{job="db", instance="n2:8080"}'
+        values: '1x120'
+      - series: 'outrigger_takes_traffic{job="db", instance="n2:8080"}'
+        values: '0x120'
+      - series: 'outrigger_waits_for_recovery{job="db", instance="n2:8080"}'
+        values: '1x120'
+      - series: 'outrigger_restart_safe{job="db", instance="n3:8080"}'
+        values: '0x120'
+    promql_expr_test:
+      - expr: last_over_time(ALERTS{alertname!="DataNodeMissing"}[2h])
+        eval_time: 2h
+        exp_samples: []
+  # A recovery hides no other fault: an unavailable shard beside it, a stall, or a process that crashes every ten minutes.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_shards{job="db", instance="n1:8080", status="unavailable"}'
+        values: '3x60'
+      - series: 'outrigger_shards_recovering{job="db", instance="n1:8080"}'
+        values: '1x60'
+      - series: 'outrigger_shard_recovery_stalled_seconds{job="db", instance="n1:8080"}'
+        values: '0+60x60'
+      - series: 'outrigger_ready{job="db", instance="n2:8080"}'
+        values: '0x60'
+      - series: 'outrigger_waits_for_recovery{job="db", instance="n2:8080"}'
+        values: '1x60'
+      - series: 'outrigger_http_requests_total{job="db", instance="n2:8080", route="/metrics"}'
+        values: '1+1x9 1+1x9 1+1x9 1+1x9 1+1x9 1+1x9'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: ShardsUnavailable
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', status: 'unavailable', severity: 'critical'}
+            exp_annotations:
+              summary: '2 shards on n1:8080 serve no requests'
+              description: 'GET /api/v1/status on any node says which members and shards are affected. First start the members that are down.'
+              runbook: 'docs/troubleshooting.md#shardsunavailable'
+      - eval_time: 14m
+        alertname: ShardRecoveryStalled
+      - eval_time: 15m
+        alertname: ShardRecoveryStalled
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'critical'}
+            exp_annotations:
+              summary: 'The recovery of a shard on n1:8080 has stalled'
+              description: 'It has made no progress for 15 minutes. GET /?verbose on this node names the shard.'
+              runbook: 'docs/troubleshooting.md#shardrecoverystalled'
+      - eval_time: 46m
+        alertname: DataNodeNotReady
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n2:8080', severity: 'critical'}
+            exp_annotations:
+              summary: 'n2:8080 runs, but is not ready'
+              description: 'It has not been ready for 15 minutes. GET /ready?verbose on this node says why, and what to do.'
+              runbook: 'docs/troubleshooting.md#datanodenotready'

@@ -6,10 +6,12 @@ import dev.outrigger.text.Bounds;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /**
- * Reports the shards that are open on this node, and their states. Implemented by the host.
+ * Reports the shards that are open on this node, and their states. Most hosts call {@link #named}. An engine with a fixed
+ * table of numbered shards calls {@link #of}, or implements this interface to report quorums or very many shards.
  *
  * <p>Called on sidecar threads, never on an event loop. The sidecar reads the shards once a second, for the probes, the
  * metrics and the other members of a cluster. Clients cause further calls: at most one a second for the list of shards,
@@ -82,7 +84,29 @@ public interface ShardProvider {
     default void onChange(Runnable shardsChanged) {}
 
     /**
-     * Returns a provider that reads the shard states from a collection, for a host with few shards.
+     * Returns a provider of shards that have names, and that may come, go and move between nodes.
+     *
+     * <pre>{@code
+     * ShardProvider.named(() -> engine.partitions().stream().map(p -> NamedShard.of(p.name())).toList())
+     * }</pre>
+     *
+     * <p>The total is the number of listed shards, so a node without shards is ready. The sidecar cannot notice that a
+     * shard is missing: keep a lost shard in the list, as unavailable. The shard rule decides {@code /health/quick} too,
+     * unless there is a quick rule.
+     *
+     * <p>The sidecar gives each name an id, which it keeps while the shard is listed. The id means nothing on another
+     * node or after a restart, so members never compare it. Of two entries with the same name, the worse one counts. A
+     * host that wraps this provider must pass the sidecar's visitors on unchanged.
+     *
+     * @param localShards returns the shards on this node, in any order. The sidecar calls it on its own threads, and
+     *     calls may overlap, so return a new or a thread-safe collection. It may throw if the shards are not known now
+     */
+    static ShardProvider named(Callable<? extends Collection<NamedShard>> localShards) {
+        return new NamedShardProvider(requireNonNull(localShards, "localShards"));
+    }
+
+    /**
+     * Returns a provider that reads the states of numbered shards from a collection, for a host with few shards.
      *
      * @param totalShards the number of shards in the whole system
      * @param localShards returns the shards that are open on this node, in any order. The sidecar copies the

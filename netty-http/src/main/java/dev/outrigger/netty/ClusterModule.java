@@ -48,7 +48,7 @@ final class ClusterModule {
     private final Optional<ClusterLeave> leave;
     private final List<Route> routes = new ArrayList<>();
     private final List<MetricsSource> metrics = new ArrayList<>();
-    private Supplier<Optional<ClusterHealth>> health = Optional::empty;
+    private volatile Supplier<Optional<ClusterHealth>> health = Optional::empty;
 
     /**
      * Starts the connectivity probes.
@@ -71,7 +71,7 @@ final class ClusterModule {
             boolean singleNode = config.singleNode.orElse(false);
             routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, shardCalls, lane, loop));
             ShardMetrics shardMetrics = new ShardMetrics(shardSafety, shardCalls, () -> singleNode, config.nanoTime);
-            addShardMetrics(config, monitor, shardMetrics, shardMetrics::shardsAllowRestart);
+            addShardMetrics(config, monitor, shardMetrics, () -> shardMetrics.shardsAllowRestart(Optional.empty()));
         }
         if (config.cluster.isPresent() || !config.probes.isEmpty()) {
             metrics.add(ClusterMetrics.ofConnectivity(config.metricsPrefix, connectivity::reports));
@@ -114,8 +114,7 @@ final class ClusterModule {
                 monitor,
                 problemTimes,
                 localShards,
-                () -> shardMetrics
-                        .shardsAllowRestart()
+                () -> allowsRestart(shardMetrics)
                         .filter(safe -> !safe || cluster.stateCheck().hasAnswer()),
                 config.nanoTime);
         routes.add(summary.route());
@@ -125,6 +124,16 @@ final class ClusterModule {
         watchHealth(config, monitor, healthCheck, summary);
         metrics.add(ClusterMetrics.ofMembers(config.metricsPrefix, cluster.stateCheck()));
         addShardMetrics(config, monitor, shardMetrics, () -> ownRow().flatMap(MemberRow::isRestartSafe));
+    }
+
+    /** With named shards the verdict includes the absent members, because a member of 0.6.0 would not know that they count. */
+    private Optional<Boolean> allowsRestart(ShardMetrics shards) {
+        Optional<ClusterHealth> cluster = health();
+        boolean waits = cluster.filter(ClusterHealth::hasNamedShards)
+                .flatMap(ClusterHealth::ownRow)
+                .filter(row -> !row.membersNotReady().isEmpty())
+                .isPresent();
+        return waits ? Optional.of(false) : shards.shardsAllowRestart(cluster.flatMap(ClusterHealth::hasReadyPeer));
     }
 
     private void watchHealth(

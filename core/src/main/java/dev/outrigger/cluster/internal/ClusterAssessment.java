@@ -135,7 +135,28 @@ final class ClusterAssessment {
                         !member.shards().orElse(ShardIdSet.NONE).minus(lost).isEmpty())
                 .forEach(problems::add);
         return new ClusterHealth(
-                members, self, problems, missing, lost.and(available), names, restartOneByOne(newlyAway));
+                members,
+                self,
+                problems,
+                missing,
+                lost.and(available),
+                names,
+                restartOneByOne(blocking(self, newlyAway)));
+    }
+
+    /**
+     * Returns the absent members that block all restarts. Named shards cannot show what such a member has held, so it blocks them until the host
+     * declares it dead or removes it.
+     */
+    private Set<String> blocking(String self, Set<String> newlyAway) {
+        Set<String> blocking = new TreeSet<>(newlyAway);
+        if (rows.stream()
+                .anyMatch(row -> row.address().equals(self) && row.namedShards().isPresent())) {
+            rows.stream()
+                    .filter(row -> away.contains(row.address()) && !row.status().isGone())
+                    .forEach(row -> blocking.add(row.address()));
+        }
+        return blocking;
     }
 
     /**
@@ -143,10 +164,10 @@ final class ClusterAssessment {
      * without its disk is not a usable replica. Equally ready members, such as those that all lack the same database, do not wait for each other,
      * since a restart may repair them.
      */
-    private List<MemberRow> restartOneByOne(Set<String> newlyAway) {
+    private List<MemberRow> restartOneByOne(Set<String> blocking) {
         List<Set<String>> worse = new ArrayList<>();
         for (int rank = 0; rank <= MemberRow.READY; rank++) {
-            worse.add(membersBelow(rank, newlyAway));
+            worse.add(membersBelow(rank, blocking));
         }
         return rows.stream()
                 .map(row -> row.waitingFor(worse.get(row.readinessRank().orElse(0))))
@@ -154,11 +175,11 @@ final class ClusterAssessment {
     }
 
     /**
-     * Returns the members that are below a readiness rank or newly away. In a cluster without shards, members that are away count too, since
+     * Returns the members that are below a readiness rank or block all restarts. In a cluster without shards, members that are away count too, since
      * nothing else tells whether the cluster can lose another member.
      */
-    private Set<String> membersBelow(int rank, Set<String> newlyAway) {
-        Set<String> below = new TreeSet<>(newlyAway);
+    private Set<String> membersBelow(int rank, Set<String> blocking) {
+        Set<String> below = new TreeSet<>(blocking);
         for (MemberRow row : rows) {
             boolean counts = totalShards != 0 || !away.contains(row.address());
             if (!row.status().isGone() && row.readinessRank().orElse(counts ? MemberRow.READY : 0) < rank) {

@@ -1,5 +1,6 @@
 package dev.outrigger.cluster.internal;
 
+import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.text.Sentences;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,6 +60,9 @@ public record ClusterHealth(
 
     /** Returns the other member that says that it leads a shard; empty if none does, or several do, as during an election. */
     public Optional<String> leaderOf(int shard) {
+        if (hasNamedShards()) { // The id means another shard on other members.
+            return Optional.empty();
+        }
         List<String> leaders = new ArrayList<>();
         for (MemberRow row : rows) {
             Optional<MemberDetails> details = row.details();
@@ -68,6 +72,23 @@ public record ClusterHealth(
             }
         }
         return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
+    }
+
+    /** Tells whether the shards of this node are named. */
+    public boolean hasNamedShards() {
+        return ownRow().flatMap(MemberRow::namedShards).isPresent();
+    }
+
+    /** Tells whether another member is up, answers and is ready; empty if only members that do not tell their readiness could be. */
+    public Optional<Boolean> hasReadyPeer() {
+        List<Optional<Boolean>> readiness = rows.stream()
+                .filter(row -> !row.address().equals(self) && row.status() == MemberStatus.UP && row.answers())
+                .map(row -> row.details().map(MemberDetails::ready))
+                .toList();
+        if (readiness.contains(Optional.of(true))) {
+            return Optional.of(true);
+        }
+        return readiness.contains(Optional.<Boolean>empty()) ? Optional.empty() : Optional.of(false);
     }
 
     /** Returns a copy with the current summary of this node, since this assessment may be a second old. */

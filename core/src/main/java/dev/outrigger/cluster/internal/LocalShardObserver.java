@@ -4,6 +4,7 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ShardObserver;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardStatus;
+import dev.outrigger.shard.internal.NamedShardListener;
 import dev.outrigger.shard.internal.ShardNameCheck;
 import java.time.Duration;
 import java.util.BitSet;
@@ -35,7 +36,12 @@ public final class LocalShardObserver implements ShardObserver {
         this.onUpdate = onUpdate;
     }
 
-    private record Polled(Optional<ShardSummary> shards, int leading, ShardIdSet led, long nanos) {}
+    private record Polled(
+            Optional<ShardSummary> shards,
+            int leading,
+            ShardIdSet led,
+            Optional<MemberDetails.NamedCounts> named,
+            long nanos) {}
 
     /** Returns the shards that a monitor polls. Each poll leads to a report, with which the summary for other members is renewed. */
     public static LocalShardObserver of(HealthMonitor monitor, LongSupplier nanoTime) {
@@ -55,7 +61,7 @@ public final class LocalShardObserver implements ShardObserver {
         return new Collector();
     }
 
-    /** Returns the shards; empty if they are not known, if they are too many, or if the provider has not answered for 15 s. */
+    /** Returns the shards; empty if they are not known, named or too many, or if the provider has not answered for 15 s. */
     public Optional<ShardSummary> latest() {
         Polled visit = latest;
         return visit == null || nanoTime.getAsLong() - visit.nanos() > MAX_AGE_NANOS
@@ -75,8 +81,14 @@ public final class LocalShardObserver implements ShardObserver {
         return visit == null || latest().isEmpty() ? ShardIdSet.NONE : visit.led();
     }
 
-    /** Collects the ids of one visit. */
-    private final class Collector implements Visit {
+    /** Returns the numbers of the shards at the last visit, if they are named. */
+    public Optional<MemberDetails.NamedCounts> named() {
+        Polled visit = latest;
+        return visit == null ? Optional.empty() : visit.named();
+    }
+
+    /** Collects the ids of one visit. Named shards are only counted, so that no member of any version can compare their ids. */
+    private final class Collector implements Visit, NamedShardListener {
 
         private final long start = nanoTime.getAsLong();
         private final BitSet open = new BitSet();
@@ -87,6 +99,14 @@ public final class LocalShardObserver implements ShardObserver {
         private int openNames;
         private int impairedNames;
         private boolean tooHigh;
+        private boolean named;
+        private int namedImpaired;
+        private int namedLed;
+
+        @Override
+        public void beginNamedShards() {
+            named = true;
+        }
 
         @Override
         public boolean shard(
@@ -97,11 +117,16 @@ public final class LocalShardObserver implements ShardObserver {
                 long term,
                 long commitIndex,
                 long lastApplied) {
+            boolean isImpaired = status != ShardStatus.HEALTHY || leadership == Leadership.NONE;
+            if (named) {
+                namedImpaired += isImpaired ? 1 : 0;
+                namedLed += leadership == Leadership.LOCAL ? 1 : 0;
+                return true;
+            }
             if (id > ShardIdSet.MAX_ID) {
                 tooHigh = true;
                 return false;
             }
-            boolean isImpaired = status != ShardStatus.HEALTHY || leadership == Leadership.NONE;
             led.set(id, leadership == Leadership.LOCAL);
             open.set(id);
             impaired.set(id, isImpaired);
@@ -120,13 +145,23 @@ public final class LocalShardObserver implements ShardObserver {
 
         @Override
         public void complete(int totalShards) {
+            latest = named ? counted(totalShards) : withIds(totalShards);
+            onUpdate.run();
+        }
+
+        private Polled counted(int totalShards) {
+            MemberDetails.NamedCounts counts = new MemberDetails.NamedCounts(totalShards, namedImpaired);
+            return new Polled(Optional.empty(), namedLed, ShardIdSet.NONE, Optional.of(counts), start);
+        }
+
+        private Polled withIds(int totalShards) {
             ShardIdSet ids = ShardIdSet.of(led);
-            latest = new Polled(
+            return new Polled(
                     summary(totalShards),
                     ids.count(),
                     ids.toString().length() <= MAX_LED_LENGTH ? ids : ShardIdSet.NONE,
+                    Optional.empty(),
                     start);
-            onUpdate.run();
         }
 
         private Optional<ShardSummary> summary(int total) {

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param leading how many shards it leads
  * @param shardsAllowRestart whether it can go down now without risk for a shard; empty if its host does not say
  * @param problems what is wrong there, the most important first
- * @param led the shards that it leads; none if it has an older version, or if their ids are too many
+ * @param led the shards that it leads; none if it has an older version, or if their ids are too many or local
+ * @param named the numbers of its shards if they are named. Their ids are local, so it tells none
  */
 public record MemberDetails(
         boolean ready,
@@ -22,7 +23,8 @@ public record MemberDetails(
         int leading,
         Optional<Boolean> shardsAllowRestart,
         List<MemberProblem> problems,
-        ShardIdSet led) {
+        ShardIdSet led,
+        Optional<NamedCounts> named) {
 
     static final JsonSchema SCHEMA = JsonSchema.object()
             .field("ready", JsonSchema.bool())
@@ -31,11 +33,17 @@ public record MemberDetails(
             .field("shards_allow_restart", JsonSchema.bool().nullable())
             .field("problems", JsonSchema.listOf(MemberProblem.schema().named("MemberProblem")))
             .optional("led", JsonSchema.string())
+            .optional(
+                    "named_shards",
+                    JsonSchema.object().field("open", JsonSchema.integer()).field("impaired", JsonSchema.integer()))
             .named("MemberDetails");
 
     public MemberDetails {
         problems = List.copyOf(problems);
     }
+
+    /** @param impaired the open shards that are not healthy, or have no leader */
+    public record NamedCounts(int open, int impaired) {}
 
     void write(JsonWriter json) {
         json.field("ready", ready)
@@ -44,6 +52,8 @@ public record MemberDetails(
                 .anyField("shards_allow_restart", shardsAllowRestart.orElse(null))
                 .objects("problems", problems, (fields, problem) -> problem.write(fields))
                 .field("led", led.toString());
+        named.ifPresent(counts -> json.object(
+                "named_shards", fields -> fields.field("open", counts.open()).field("impaired", counts.impaired())));
     }
 
     static MemberDetails read(JsonObject json) {
@@ -55,6 +65,10 @@ public record MemberDetails(
                 Math.toIntExact(json.longValue("leading")),
                 json.optionalBoolean("shards_allow_restart"),
                 json.objects("problems").stream().map(MemberProblem::read).toList(),
-                ShardIdSet.parse(json.optionalString("led").orElse("")));
+                ShardIdSet.parse(json.optionalString("led").orElse("")),
+                json.optionalObject("named_shards")
+                        .map(counts -> new NamedCounts(
+                                Math.toIntExact(counts.longValue("open")),
+                                Math.toIntExact(counts.longValue("impaired")))));
     }
 }

@@ -49,6 +49,11 @@ public record MemberRow(
         return summary.flatMap(MemberSummary::details);
     }
 
+    /** Returns the numbers of the member's shards if they are named. */
+    public Optional<MemberDetails.NamedCounts> namedShards() {
+        return details().flatMap(MemberDetails::named);
+    }
+
     /** Returns the problems that the member reports about itself. */
     public List<MemberProblem> problems() {
         return details().map(MemberDetails::problems).orElse(List.of());

@@ -133,6 +133,16 @@ public enum BuiltInProblem {
             "`/health?shard_status=degraded` and `/cluster/members`.",
             "Wait a minute for elections to end and replicas to catch up. Then start any members that are down, or search the log for shard errors."),
 
+    SHARDS_RECOVERING(
+            "N of M here recovering",
+            "Some shards are loading their data, and serve no requests yet. If no other shard is available, the node is not ready.",
+            "`progress` in `/health?shard_status=unavailable`.",
+            "Wait until the recovery is done. A restart may make it begin again."),
+    RECOVERY_STALLED(
+            "no progress for N minutes",
+            "The recovery of a shard has made no progress for 15 minutes, or begins again and again.",
+            "`progress` in `/health?shard_status=unavailable`, and at the node's log.",
+            "Search the log for errors of this shard. Make sure that the source of its data can be reached, and that the disk has room."),
     SHARD_PROVIDER(
             "the shard provider fails",
             "The host's code that reports shard states hangs, throws an exception or reports nothing usable. After 15 seconds, all shards on the node count as unavailable. The node is then not ready and refuses traffic, unless its shard rule is `none()`.",
@@ -193,6 +203,11 @@ public enum BuiltInProblem {
             "`single_replica` and `shard_names` in `/cluster/restart-safety`.",
             "Stop this node only when nobody needs these shards, or add replicas first. Waiting does not help."),
 
+    NO_READY_MEMBER(
+            "no_ready_member",
+            "Some shards move to another node when this node stops, but no other member is known to be up and ready. If the host reports no cluster, that is never known.",
+            "the members in `/?verbose`, or `/ready` on the other nodes.",
+            "Stop this node only if another node is ready to take over its shards. If there is none, start one first."),
     REPLICAS_UNKNOWN(
             "replicas_unknown",
             "The host's report of the replicas is incomplete, so nobody knows what is at risk if this node stops.",
@@ -202,7 +217,7 @@ public enum BuiltInProblem {
     MEMBERS_NOT_READY(
             "members_not_ready",
             "Other members are not ready or cannot be reached, so the cluster needs this node.",
-            "`/ready?verbose` on those members. In a cluster with shards, a member that stops answering causes this reason for only 12 seconds. After that, the state of the replicas decides whether a restart is safe.",
+            "`/ready?verbose` on those members. A member that stops answering causes this reason until it is declared dead or removed. With numbered shards it does so for only 12 seconds, and then the state of the replicas decides.",
             "Do not stop this node. First start or repair the other members. If a member cannot be repaired, remove it from the cluster."),
 
     LEAVE_FAILED(

@@ -123,7 +123,9 @@ public final class FailureWarmUp {
         ShardCounts counts = new ShardCounts(2, 2, 0, 1, 1, 1);
         return new ShardReport(
                 Optional.of(counts),
+                false,
                 new ShardsAtFault(List.of(NAME), NAME),
+                ShardRecovery.NONE,
                 false,
                 false,
                 false,

@@ -184,6 +184,13 @@ public record HealthReport(
         return !isDraining() && couldTakeTraffic();
     }
 
+    /** Tells whether a probe fails, and recovering shards are the only reason. */
+    public boolean waitsForRecovery() {
+        List<String> all = new ArrayList<>(reasons());
+        all.addAll(trafficReasons());
+        return shards.isOnlyRecovering() && !all.isEmpty() && all.stream().allMatch("shards"::equals);
+    }
+
     /** Returns what {@link #takesTraffic()} would return if the node were not draining. */
     public boolean couldTakeTraffic() {
         return trafficReasons(false).isEmpty();

@@ -3,6 +3,7 @@ package dev.outrigger.health.internal;
 import dev.outrigger.log.Log;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardStatus;
+import dev.outrigger.shard.internal.NamedShardListener;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the failures of a {@link ShardObserver} from the poll, also a lack of memory for very many shards. Used by one poll after the other. */
@@ -27,6 +28,12 @@ final class IsolatedObserver {
             wantsMore = true;
         } catch (RuntimeException | Error e) {
             fail(e);
+        }
+    }
+
+    void beginNamedShards() {
+        if (visit instanceof NamedShardListener listener) {
+            listener.beginNamedShards();
         }
     }
 

@@ -5,13 +5,15 @@ import dev.outrigger.shard.ShardCounts;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
+import dev.outrigger.shard.internal.NamedShardListener;
+import dev.outrigger.shard.internal.ShardFacts;
 import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the shards of a provider without allocating memory per shard, and passes them on to the observers. For one visit. */
-final class ShardCounter implements ShardVisitor {
+final class ShardCounter implements ShardVisitor, NamedShardListener {
 
     private final int quickId;
     private final IsolatedObserver[] observers;
@@ -24,8 +26,16 @@ final class ShardCounter implements ShardVisitor {
     private int leaderless;
     private @Nullable ShardStatus quickStatus;
     private String quickAtFault = "";
+    private final RecoveryTracker recoveries;
 
-    private ShardCounter(int quickId, IsolatedObserver[] observers) {
+    /** Null unless the shards are named. */
+    private RecoveryTracker.@Nullable Poll recovery;
+
+    /** Those of the shard that comes next; null unless the shards are named. */
+    private @Nullable ShardFacts facts;
+
+    private ShardCounter(int quickId, IsolatedObserver[] observers, RecoveryTracker recoveries) {
+        this.recoveries = recoveries;
         this.observers = observers;
         this.quickId = quickId;
     }
@@ -33,20 +43,30 @@ final class ShardCounter implements ShardVisitor {
     /**
      * Counts the shards of the provider.
      *
-     * @param lastTotal stands in for a total that the provider does not know; negative if there is none
+     * @param previous the result of the last poll, whose total stands in for one that the provider does not know
      * @throws Exception if the visit or the rule throws, or the provider tells neither a total nor a shard
      */
     static ShardPollResult poll(
-            ShardProvider provider, int lastTotal, ShardRules rules, IsolatedObserver[] observers, ReportFlaws flaws)
+            ShardProvider provider,
+            @Nullable ShardPollResult previous,
+            ShardRules rules,
+            IsolatedObserver[] observers,
+            RecoveryTracker recoveries,
+            ReportFlaws flaws)
             throws Exception {
+        int lastTotal = previous == null ? -1 : previous.counts().total();
         int reported = -1;
         Exception totalFailure = null;
         try {
-            reported = provider.totalShards();
+            // Named shards have no total of their own, and asking for it would call the host twice.
+            reported = previous != null && previous.named() ? -1 : provider.totalShards();
         } catch (Exception e) {
             totalFailure = e;
         }
-        ShardCounter counter = ShardReader.read(provider, flaws, () -> begin(rules.quickId(), observers));
+        ShardCounter counter = ShardReader.read(provider, flaws, () -> begin(rules.quickId(), observers, recoveries));
+        if (counter.recovery != null) {
+            return counter.complete(counter.active, rules);
+        }
         if (reported < 0 && lastTotal < 0 && counter.active == 0) {
             // A total of 0 would make a node ready that has lost all its shards.
             throw totalFailure != null
@@ -58,35 +78,47 @@ final class ShardCounter implements ShardVisitor {
         } else if (reported < counter.active) {
             flaws.add(reported < 0 ? ReportFlaw.TOTAL_UNKNOWN : ReportFlaw.TOTAL_TOO_LOW, "the total " + reported);
         }
-        ShardCounts counts = counter.counts(reported < 0 ? lastTotal : reported);
+        return counter.complete(reported < 0 ? lastTotal : reported, rules);
+    }
+
+    private ShardPollResult complete(int total, ShardRules rules) {
+        ShardCounts counts = counts(total);
         for (IsolatedObserver observer : observers) {
             observer.complete(counts.total());
         }
-        return counter.result(counts, rules);
-    }
-
-    private ShardPollResult result(ShardCounts counts, ShardRules rules) {
+        boolean named = recovery != null;
+        ShardRecovery recovering = recovery == null ? ShardRecovery.NONE : recovery.complete();
         boolean ready = rules.ready().holds(counts);
-        if (rules.quick().isPresent()) {
-            return new ShardPollResult(
-                    counts, shardsAtFault(""), ready, rules.quick().get().holds(counts));
+        if (rules.quick().isEmpty() && !named && quickStatus != null) {
+            boolean allowTraffic = quickStatus != ShardStatus.UNAVAILABLE;
+            return new ShardPollResult(counts, false, shardsAtFault(quickAtFault), recovering, ready, allowTraffic);
         }
-        return new ShardPollResult(
-                counts,
-                shardsAtFault(quickAtFault),
-                ready,
-                quickStatus == null ? ready : quickStatus != ShardStatus.UNAVAILABLE);
+        boolean allowTraffic = rules.quick().isPresent() ? rules.quick().get().holds(counts) : ready;
+        return new ShardPollResult(counts, named, shardsAtFault(""), recovering, ready, allowTraffic);
     }
 
     private ShardsAtFault shardsAtFault(String quick) {
         return atFault.isEmpty() ? ShardsAtFault.NONE : new ShardsAtFault(List.copyOf(atFault), quick);
     }
 
-    private static ShardCounter begin(int quickId, IsolatedObserver[] observers) {
+    private static ShardCounter begin(int quickId, IsolatedObserver[] observers, RecoveryTracker recoveries) {
         for (IsolatedObserver observer : observers) {
             observer.begin();
         }
-        return new ShardCounter(quickId, observers);
+        return new ShardCounter(quickId, observers, recoveries);
+    }
+
+    @Override
+    public void beginNamedShards() {
+        recovery = recoveries.new Poll();
+        for (IsolatedObserver observer : observers) {
+            observer.beginNamedShards();
+        }
+    }
+
+    @Override
+    public void nextShard(ShardFacts next) {
+        facts = next;
     }
 
     @Override
@@ -99,7 +131,11 @@ final class ShardCounter implements ShardVisitor {
             long commitIndex,
             long lastApplied) {
         count(status, leadership);
-        if (status != ShardStatus.HEALTHY || leadership == Leadership.NONE) {
+        if (recovery != null && facts != null) {
+            recovery.shard(id, shownName(id, name), status, facts);
+        }
+        if ((status != ShardStatus.HEALTHY || leadership == Leadership.NONE)
+                && (facts == null || !facts.isRecovering())) {
             noteFault(id, name, status);
         }
         if (id < 0) { // Its status counts, but nothing can refer to it.
@@ -130,8 +166,17 @@ final class ShardCounter implements ShardVisitor {
         }
     }
 
-    private static String describe(int id, String name) {
-        return ShardNameCheck.describe(id, ShardNameCheck.validOrNone(name));
+    /** Leaves out the id of a named shard, which means nothing to an operator. */
+    private String describe(int id, String name) {
+        if (facts == null) {
+            return ShardNameCheck.describe(id, ShardNameCheck.validOrNone(name));
+        }
+        String reason = ShardNameCheck.printable(facts.reason());
+        return shownName(id, name) + (reason.isBlank() ? "" : " (" + reason + ")");
+    }
+
+    private static String shownName(int id, String name) {
+        return name.isEmpty() ? Integer.toString(id) : name;
     }
 
     private void count(ShardStatus status, Leadership leadership) {

@@ -5,12 +5,19 @@ import dev.outrigger.shard.ShardCounts;
 /**
  * The result of one poll of the shard provider. Immutable.
  *
+ * @param named whether the shards are named, so that their ids are local
  * @param ruleHolds whether the shard rule holds for the counts
  * @param allowTraffic whether the shards let {@code /health/quick} pass
  */
-record ShardPollResult(ShardCounts counts, ShardsAtFault atFault, boolean ruleHolds, boolean allowTraffic) {
+record ShardPollResult(
+        ShardCounts counts,
+        boolean named,
+        ShardsAtFault atFault,
+        ShardRecovery recovery,
+        boolean ruleHolds,
+        boolean allowTraffic) {
 
-    /** Compares like {@code equals}, whose method handles cost more than the rest of a poll, and delay the first one. */
+    /** Compares like {@code equals}, whose method handles cost more than the rest of a poll, and delay the first one. Each poll of a recovery counts as a change. */
     boolean isSameAs(ShardPollResult other) {
         return counts.total() == other.counts.total()
                 && counts.healthy() == other.counts.healthy()
@@ -19,6 +26,9 @@ record ShardPollResult(ShardCounts counts, ShardsAtFault atFault, boolean ruleHo
                 && counts.leaderless() == other.counts.leaderless()
                 && atFault.first().equals(other.atFault.first())
                 && atFault.quick().equals(other.atFault.quick())
+                && named == other.named
+                && recovery.shards() == 0
+                && other.recovery.shards() == 0
                 && ruleHolds == other.ruleHolds
                 && allowTraffic == other.allowTraffic;
     }
@@ -27,7 +37,9 @@ record ShardPollResult(ShardCounts counts, ShardsAtFault atFault, boolean ruleHo
     ShardPollResult expired(ShardRules rules) {
         return new ShardPollResult(
                 counts.allUnavailable(),
+                named,
                 ShardsAtFault.NONE,
+                ShardRecovery.NONE,
                 ruleHolds && !rules.failedProviderFailsReady(),
                 allowTraffic && !rules.failedProviderFailsQuick());
     }

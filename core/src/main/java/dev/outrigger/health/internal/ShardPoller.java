@@ -42,6 +42,7 @@ final class ShardPoller implements CallSchedule {
     private final boolean singleNode;
     private final PauseAwareClock clock;
     private final ExceptionLog exceptions;
+    private final RecoveryTracker recoveries;
 
     /** Set by threads of the host, cleared by the monitor thread. */
     private volatile boolean signalled;
@@ -86,6 +87,7 @@ final class ShardPoller implements CallSchedule {
         this.singleNode = singleNode;
         this.clock = clock;
         this.exceptions = new ExceptionLog("The shard provider", clock);
+        this.recoveries = new RecoveryTracker(clock);
     }
 
     void addObserver(ShardObserver observer) {
@@ -196,7 +198,9 @@ final class ShardPoller implements CallSchedule {
         if (latest == null) {
             return new ShardReport(
                     Optional.empty(),
+                    false,
                     ShardsAtFault.NONE,
+                    ShardRecovery.NONE,
                     fault != null && !rules.failedProviderFailsReady(),
                     fault != null && !rules.failedProviderFailsQuick(),
                     false,
@@ -207,7 +211,9 @@ final class ShardPoller implements CallSchedule {
         ShardPollResult current = expired ? latest.expired(rules) : latest;
         return new ShardReport(
                 Optional.of(current.counts()),
+                current.named(),
                 current.atFault(),
+                current.recovery(),
                 current.ruleHolds(),
                 current.allowTraffic(),
                 expired,
@@ -222,9 +228,8 @@ final class ShardPoller implements CallSchedule {
         if (!subscribed) {
             subscribe(wake, flaws);
         }
-        int lastTotal = previous == null ? -1 : previous.counts().total();
-        ShardPollResult result =
-                ShardCounter.poll(provider, lastTotal, rules, observers.toArray(new IsolatedObserver[0]), flaws);
+        ShardPollResult result = ShardCounter.poll(
+                provider, previous, rules, observers.toArray(new IsolatedObserver[0]), recoveries, flaws);
         warnings.update(ReportFlaw.Source.SHARDS, flaws);
         unchanged = previous != null && result.isSameAs(previous);
         return result;

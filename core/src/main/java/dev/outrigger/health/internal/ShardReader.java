@@ -5,6 +5,8 @@ import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
+import dev.outrigger.shard.internal.NamedShardListener;
+import dev.outrigger.shard.internal.ShardFacts;
 import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shards in ascending order pass straight through, without allocating memory. At the first other id, the reader starts again and sorts a copy.
  */
-public final class ShardReader implements ShardVisitor {
+public final class ShardReader implements ShardVisitor, NamedShardListener {
 
     private final ShardVisitor next;
     private final ReportFlaws flaws;
@@ -31,6 +33,7 @@ public final class ShardReader implements ShardVisitor {
     private boolean disordered;
     private boolean hasEntry;
     private boolean hasStatus;
+    private boolean repeated;
 
     private ShardReader(ShardVisitor next, ReportFlaws flaws, boolean sorts) {
         this.next = next;
@@ -67,6 +70,21 @@ public final class ShardReader implements ShardVisitor {
     }
 
     @Override
+    public void beginNamedShards() {
+        if (next instanceof NamedShardListener listener) {
+            listener.beginNamedShards();
+        }
+    }
+
+    @Override
+    public void nextShard(ShardFacts facts) {
+        repeated = facts.repeated();
+        if (next instanceof NamedShardListener listener) {
+            listener.nextShard(facts);
+        }
+    }
+
+    @Override
     public boolean shard(
             int id,
             @Nullable String newName,
@@ -90,6 +108,9 @@ public final class ShardReader implements ShardVisitor {
             disordered = true;
             stopped = true;
             return false;
+        }
+        if (repeated) {
+            flaws.add(ReportFlaw.SHARD_REPEATED, describe(id, name));
         }
         if (id < 0) {
             flaws.add(ReportFlaw.SHARD_NEGATIVE_ID, describe(id, name));

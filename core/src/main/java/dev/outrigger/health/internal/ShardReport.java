@@ -7,6 +7,7 @@ import java.util.Optional;
  * The shards in a {@link HealthReport}. Immutable.
  *
  * @param counts the numbers of shards; empty until the provider has answered once
+ * @param named whether the shards are named; false until the provider has answered once
  * @param ruleHolds whether the shard rule allows the node to be ready
  * @param allowTraffic whether the shards let {@code /health/quick} pass
  * @param expired whether the states are so old that every shard counts as unavailable
@@ -16,7 +17,9 @@ import java.util.Optional;
  */
 public record ShardReport(
         Optional<ShardCounts> counts,
+        boolean named,
         ShardsAtFault atFault,
+        ShardRecovery recovery,
         boolean ruleHolds,
         boolean allowTraffic,
         boolean expired,
@@ -25,7 +28,16 @@ public record ShardReport(
         boolean singleNode) {
 
     static final ShardReport NO_PROVIDER = new ShardReport(
-            Optional.of(ShardCounts.NONE), ShardsAtFault.NONE, true, true, false, Optional.empty(), 0, false);
+            Optional.of(ShardCounts.NONE),
+            false,
+            ShardsAtFault.NONE,
+            ShardRecovery.NONE,
+            true,
+            true,
+            false,
+            Optional.empty(),
+            0,
+            false);
 
     /** Tells whether the shards make the node degraded. */
     public boolean degrades() {
@@ -35,6 +47,11 @@ public record ShardReport(
     /** Tells whether there are shards, but none is open on this node. */
     public boolean isEmpty() {
         return counts.filter(known -> known.active() == 0 && known.total() > 0).isPresent();
+    }
+
+    /** Tells whether shards are recovering, and no other shard is unavailable. */
+    public boolean isOnlyRecovering() {
+        return recovery.shards() > 0 && counts.isPresent() && counts.get().unavailable() == recovery.shards();
     }
 
     /** Tells whether a call of the provider has timed out and is still running. */

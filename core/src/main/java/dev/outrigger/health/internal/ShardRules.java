@@ -7,7 +7,7 @@ import java.util.Optional;
  * How the shards decide the probes. Immutable.
  *
  * @param ready decides {@code /ready}
- * @param quickId the shard that decides {@code /health/quick}, unless a rule does. If no shard is open, {@code ready} decides
+ * @param quickId the shard that decides {@code /health/quick}, unless a rule does. If no shard is open, or the shards are named, {@code ready} decides
  * @param quick decides {@code /health/quick} in place of one shard
  */
 record ShardRules(ShardRule ready, int quickId, Optional<ShardRule> quick) {

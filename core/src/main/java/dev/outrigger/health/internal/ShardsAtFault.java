@@ -3,7 +3,8 @@ package dev.outrigger.health.internal;
 import java.util.List;
 
 /**
- * The shards that messages name, each as {@code 7} or {@code 7 (orders-3)}. Immutable.
+ * The shards that messages name, each as {@code 7}, {@code 7 (orders-3)} or, if it is named, {@code orders-3 (its reason)}. Recovering shards are
+ * not among them. Immutable.
  *
  * @param first the first unavailable shards; without any, the first degraded ones; and otherwise the first ones without a leader
  * @param quick the shard that decides {@code /health/quick} if it is unavailable; else empty

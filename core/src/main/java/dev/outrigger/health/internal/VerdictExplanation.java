@@ -163,6 +163,9 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         if (shards.expired() || (shards.fault().isPresent() && counts.allHealthy())) {
             return BuiltInProblem.SHARD_PROVIDER;
         }
+        if (shards.isOnlyRecovering()) {
+            return shards.recovery().isStalled() ? BuiltInProblem.RECOVERY_STALLED : BuiltInProblem.SHARDS_RECOVERING;
+        }
         if (counts.unavailable() > 0) {
             return BuiltInProblem.SHARDS_UNAVAILABLE;
         }
@@ -211,24 +214,41 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         if (counts.active() == 0) {
             return "no shard is open on this node";
         }
+        int recovering = shards.recovery().shards();
         return Stream.of(
-                        count(counts.unavailable(), counts, "unavailable"),
+                        count(counts.unavailable() - recovering, counts, "unavailable"),
+                        count(recovering, counts, "recovering"),
                         count(counts.degraded(), counts, "degraded"),
                         count(counts.leaderless(), counts, "without a leader"))
                 .flatMap(Optional::stream)
                 .reduce((all, next) -> all + ", " + next)
-                .map(numbers -> numbers + ". " + name(shards.atFault().first(), counts))
+                .map(numbers ->
+                        numbers + ". " + (nameAtFault(shards, counts) + nameRecovering(shards.recovery())).strip())
                 .orElse("too few are open on this node: " + counts.active() + " of " + counts.total());
     }
 
     /** Names the first shards in the worst state: {@code Shards 0, 17, 40 and 2 more are unavailable.} */
-    private static String name(List<String> first, ShardCounts counts) {
-        if (counts.unavailable() > 0) {
-            return name(first, counts.unavailable(), "unavailable");
+    private static String nameAtFault(ShardReport shards, ShardCounts counts) {
+        List<String> first = shards.atFault().first();
+        int recovering = shards.recovery().shards();
+        if (counts.unavailable() > recovering) {
+            return name(first, counts.unavailable() - recovering, "unavailable");
         }
-        return counts.degraded() > 0
-                ? name(first, counts.degraded(), "degraded")
-                : name(first, counts.leaderless(), "without a leader");
+        if (counts.degraded() > 0) {
+            return name(first, counts.degraded(), "degraded");
+        }
+        return recovering == 0 ? name(first, counts.leaderless(), "without a leader") : "";
+    }
+
+    private static String nameRecovering(ShardRecovery recovery) {
+        if (recovery.shards() == 0) {
+            return "";
+        }
+        long minutes = recovery.stalledSeconds() / 60;
+        return " " + name(recovery.first(), recovery.shards(), "recovering")
+                + (minutes < 2
+                        ? ""
+                        : " Shard " + recovery.stalledShard() + " has made no progress for " + minutes + " minutes.");
     }
 
     private static String name(List<String> first, int number, String state) {

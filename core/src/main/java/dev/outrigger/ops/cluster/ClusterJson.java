@@ -163,6 +163,7 @@ final class ClusterJson {
                                 .field("offline", shardsSchema())
                                 .field("below_min_in_sync", shardsSchema())
                                 .field("single_replica", shardsSchema())
+                                .optional("no_ready_member", shardsSchema())
                                 .field("members_not_ready", JsonSchema.listOf(addressSchema())))
                 .optional("shard_names", shardNamesSchema())
                 .field("recovered_percent", JsonSchema.number())

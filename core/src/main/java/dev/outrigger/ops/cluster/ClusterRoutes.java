@@ -201,6 +201,10 @@ public final class ClusterRoutes {
                 .orElse(List.of());
     }
 
+    private boolean hasReadyPeer() {
+        return health.get().flatMap(ClusterHealth::hasReadyPeer).orElse(false);
+    }
+
     /** The state of the cluster, and what would be at risk if this node stopped now. */
     private record SafetyResult(ClusterState state, RestartSafety safety) {
 
@@ -216,6 +220,7 @@ public final class ClusterRoutes {
                 .thenCompose(state -> shardExecutor
                         .submit(shardSafety)
                         .thenApply(safety -> onlyMember.test(state) ? safety.forOnlyMember() : safety)
+                        .thenApply(safety -> hasReadyPeer() ? safety.withReadyMember() : safety)
                         .thenApply(safety -> new SafetyResult(state, safety.withMembersNotReady(membersNotReady()))));
     }
 

@@ -13,8 +13,12 @@ import dev.outrigger.shard.ReplicaState;
 import dev.outrigger.shard.ReplicaVisitor;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardVisitor;
+import dev.outrigger.shard.internal.NamedShardListener;
+import dev.outrigger.shard.internal.ShardFacts;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +27,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The leaders and the replicas of the shards that a request names: {@code ?shards=0,1,7}. For one request, used by one thread at a time. */
-final class RequestedShardReplicas implements ReplicaVisitor {
+final class RequestedShardReplicas implements ReplicaVisitor, NamedShardListener {
 
     static final int MAX_SHARDS = 200;
 
@@ -32,6 +36,8 @@ final class RequestedShardReplicas implements ReplicaVisitor {
 
     private final NavigableMap<Integer, Leadership> leaderships = new TreeMap<>();
     private final Set<Integer> reported = new HashSet<>();
+    private final Map<Integer, ShardFacts> facts = new HashMap<>();
+    private ShardFacts nextFacts = ShardFacts.NONE;
 
     /** The id of the entry that the host is passing. */
     private int currentId;
@@ -76,10 +82,18 @@ final class RequestedShardReplicas implements ReplicaVisitor {
     }
 
     @Override
+    public void nextShard(ShardFacts next) {
+        nextFacts = next;
+    }
+
+    @Override
     public boolean shard(int id, String name, int minInSync) {
         finishShard();
         currentId = id;
         current = counts.containsKey(id) ? new int[ReplicaState.values().length] : null;
+        if (current != null) {
+            facts.put(id, nextFacts);
+        }
         return true; // Even after the highest id, since the host's order may be wrong.
     }
 
@@ -118,6 +132,13 @@ final class RequestedShardReplicas implements ReplicaVisitor {
                     .field("in_sync", shard.getValue()[ReplicaState.IN_SYNC.ordinal()])
                     .field("behind", shard.getValue()[ReplicaState.BEHIND.ordinal()])
                     .field("offline", shard.getValue()[ReplicaState.OFFLINE.ordinal()]);
+            ShardFacts named = facts.getOrDefault(id, ShardFacts.NONE);
+            if (named.isReplicated()) { // It does not tell how many replicas are not in sync.
+                fields.field("partial", true);
+            }
+            if (named.movable()) {
+                fields.field("movable", true);
+            }
         });
     }
 
@@ -132,6 +153,8 @@ final class RequestedShardReplicas implements ReplicaVisitor {
                 .field("in_sync", JsonSchema.integer())
                 .field("behind", JsonSchema.integer())
                 .field("offline", JsonSchema.integer())
+                .optional("partial", JsonSchema.bool())
+                .optional("movable", JsonSchema.bool())
                 .named("ShardReplicas");
     }
 }

@@ -29,11 +29,12 @@ import java.util.function.BooleanSupplier;
  * @param belowMinInSync shards with an in-sync replica on this node, but with fewer in-sync replicas elsewhere than
  *     they require: writes would be refused
  * @param singleReplica shards whose only replica runs on this node: they would be unavailable until this node is back
+ * @param noReadyMember movable shards, unless another member is known to be ready for them. They have no other risk
  * @param membersNotReady the other members that this node must wait for, whatever its shards allow
  * @param names the names of these shards by id, as far as they have names
  * @param recoveredPercent the percentage of in-sync replicas among all replicas on this node, rounded down to one
  *     decimal, and below 100 until the node has started; if there are none, 0 until then, and 100 afterwards
- * @param hasRemoteReplica whether the host reports a replica on another node, in whatever state
+ * @param hasRemoteReplica whether the host reports a replica on another node, in whatever state, or a shard that can move there
  * @param incomplete whether the report has lost replicas, so that there may be more risks
  */
 public record RestartSafety(
@@ -41,6 +42,7 @@ public record RestartSafety(
         List<Integer> offline,
         List<Integer> belowMinInSync,
         List<Integer> singleReplica,
+        List<Integer> noReadyMember,
         List<String> membersNotReady,
         Map<Integer, String> names,
         double recoveredPercent,
@@ -55,6 +57,7 @@ public record RestartSafety(
         offline = sorted(offline);
         belowMinInSync = sorted(belowMinInSync);
         singleReplica = sorted(singleReplica);
+        noReadyMember = sorted(noReadyMember);
         membersNotReady = List.copyOf(membersNotReady);
         names = Collections.unmodifiableMap(new TreeMap<>(names));
         if (!(recoveredPercent >= 0 && recoveredPercent <= 100)) {
@@ -79,7 +82,7 @@ public record RestartSafety(
             visitor.markIncomplete("visitReplicas, which throws");
             throw e;
         }
-        if (!visitor.hasLocalReplica()) {
+        if (visitor.mayLackLocalReplicas()) {
             provider.visitShards((id, name, status, leadership, term, commitIndex, lastApplied) -> {
                 if (status != ShardStatus.UNAVAILABLE) {
                     visitor.markIncomplete("shard " + id + ", which is open but has no local replica");
@@ -123,10 +126,28 @@ public record RestartSafety(
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 membersNotReady,
                 Map.of(),
                 recoveredPercent,
                 false,
+                incomplete);
+    }
+
+    /** Returns the result for a node whose movable shards another member can take over. */
+    RestartSafety withReadyMember() {
+        Map<Integer, String> others = new TreeMap<>(names);
+        noReadyMember.forEach(others::remove);
+        return new RestartSafety(
+                quorumLoss,
+                offline,
+                belowMinInSync,
+                singleReplica,
+                List.of(),
+                membersNotReady,
+                others,
+                recoveredPercent,
+                hasRemoteReplica,
                 incomplete);
     }
 
@@ -137,6 +158,7 @@ public record RestartSafety(
                 offline,
                 belowMinInSync,
                 singleReplica,
+                noReadyMember,
                 members,
                 names,
                 recoveredPercent,
@@ -161,13 +183,17 @@ public record RestartSafety(
         return reasons;
     }
 
-    /** Returns the shards at risk by the kind of risk, in the order of the reasons. Has a list for each kind. */
+    /** Returns the shards at risk by the kind of risk, in the order of the reasons. Has a list for each kind that all shards can have. */
     Map<BuiltInProblem, List<Integer>> shardsAtRisk() {
-        return new EnumMap<>(Map.of(
+        Map<BuiltInProblem, List<Integer>> risks = new EnumMap<>(Map.of(
                 BuiltInProblem.QUORUM_LOSS, quorumLoss,
                 BuiltInProblem.OFFLINE, offline,
                 BuiltInProblem.BELOW_MIN_IN_SYNC, belowMinInSync,
                 BuiltInProblem.SINGLE_REPLICA, singleReplica));
+        if (!noReadyMember.isEmpty()) {
+            risks.put(BuiltInProblem.NO_READY_MEMBER, noReadyMember);
+        }
+        return risks;
     }
 
     /** Tells whether the node may stop now: nothing is at risk. */
@@ -181,6 +207,7 @@ public record RestartSafety(
                 && quorumLoss.isEmpty()
                 && offline.isEmpty()
                 && belowMinInSync.isEmpty()
+                && noReadyMember.isEmpty()
                 && membersNotReady.isEmpty();
     }
 }

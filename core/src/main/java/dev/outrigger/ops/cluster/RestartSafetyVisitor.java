@@ -6,6 +6,8 @@ import dev.outrigger.shard.ReplicaLocation;
 import dev.outrigger.shard.ReplicaRole;
 import dev.outrigger.shard.ReplicaState;
 import dev.outrigger.shard.ReplicaVisitor;
+import dev.outrigger.shard.internal.NamedShardListener;
+import dev.outrigger.shard.internal.ShardFacts;
 import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +17,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Determines the risks of all shards without allocating memory per replica. For one visit by one thread. */
-final class RestartSafetyVisitor implements ReplicaVisitor {
+final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
 
     private final List<Integer> quorumLoss = new ArrayList<>();
     private final List<Integer> offline = new ArrayList<>();
     private final List<Integer> belowMinInSync = new ArrayList<>();
     private final List<Integer> singleReplica = new ArrayList<>();
+    private final List<Integer> noReadyMember = new ArrayList<>();
     private final Map<Integer, String> names = new TreeMap<>();
     private final ReportFlaws flaws;
     private final IntStream.Builder ids = IntStream.builder();
@@ -31,11 +34,14 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
     private boolean hasRemoteReplica;
     private boolean incomplete;
     private boolean hasShard;
+    private boolean named;
+    private boolean nextIsMovable;
 
     /** The id of the current shard; -1 before the first. */
     private int id = -1;
 
     private String name = ShardNameCheck.NONE;
+    private boolean movable;
     private int minInSync;
     private int replicas;
     private int voters;
@@ -47,6 +53,16 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
 
     RestartSafetyVisitor(ReportFlaws flaws) {
         this.flaws = flaws;
+    }
+
+    @Override
+    public void beginNamedShards() {
+        named = true;
+    }
+
+    @Override
+    public void nextShard(ShardFacts facts) {
+        nextIsMovable = facts.movable();
     }
 
     @Override
@@ -91,15 +107,17 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
                 offline,
                 belowMinInSync,
                 singleReplica,
+                noReadyMember,
                 List.of(),
                 names,
                 recoveredPercent(started && !incomplete),
-                hasRemoteReplica,
+                hasRemoteReplica || !noReadyMember.isEmpty(),
                 incomplete);
     }
 
-    boolean hasLocalReplica() {
-        return localReplicas > 0;
+    /** Tells whether the report may have forgotten this node. That of named shards cannot, since it is made from their list. */
+    boolean mayLackLocalReplicas() {
+        return localReplicas == 0 && !named;
     }
 
     /** Records that the report may lack replicas. */
@@ -118,6 +136,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
         entries++;
         id = newId;
         name = newName;
+        movable = nextIsMovable;
         minInSync = newMinInSync;
         replicas = 0;
         voters = 0;
@@ -155,6 +174,8 @@ final class RestartSafetyVisitor implements ReplicaVisitor {
         }
         if (replicas == 0) {
             markIncomplete(describe() + ", which has no replica");
+        } else if (movable) {
+            addIf(true, noReadyMember);
         } else if (replicas == 1) {
             addIf(runsLocally, singleReplica);
         } else {

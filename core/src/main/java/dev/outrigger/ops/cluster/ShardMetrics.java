@@ -49,7 +49,8 @@ public final class ShardMetrics {
         this.nanoTime = nanoTime;
     }
 
-    private record Safety(boolean safe, boolean hasRemoteReplica, long nanos) {}
+    /** @param safe whether a restart is safe if the movable shards can move */
+    private record Safety(boolean safe, boolean hasMovable, boolean hasRemoteReplica, long nanos) {}
 
     /** Returns what must take part in the polls of the shards. */
     public ShardObserver observer() {
@@ -63,8 +64,10 @@ public final class ShardMetrics {
      */
     public void update() throws Exception {
         RestartSafety current = calls.call(shardSafety);
-        boolean safe = (onlyMember.getAsBoolean() ? current.forOnlyMember() : current).isSafe();
-        safety = new Safety(safe, current.hasRemoteReplica(), nanoTime.getAsLong());
+        boolean safe = (onlyMember.getAsBoolean() ? current.forOnlyMember() : current)
+                .withReadyMember()
+                .isSafe();
+        safety = new Safety(safe, !current.noReadyMember().isEmpty(), current.hasRemoteReplica(), nanoTime.getAsLong());
     }
 
     /** Tells whether the host's last report had a replica on another node. */
@@ -100,10 +103,14 @@ public final class ShardMetrics {
                                 safe -> safe ? 1 : 0)));
     }
 
-    /** Returns whether this node can go down now without risk for a shard; empty if the host has not said so for 15 s. */
-    public Optional<Boolean> shardsAllowRestart() {
+    /**
+     * Returns whether this node can go down now without risk for a shard; empty if that is not known, or the host has not said so for 15 s.
+     *
+     * @param hasReadyPeer whether another member can take over the movable shards; empty if that is not known
+     */
+    public Optional<Boolean> shardsAllowRestart(Optional<Boolean> hasReadyPeer) {
         return Optional.ofNullable(safety)
                 .filter(latest -> nanoTime.getAsLong() - latest.nanos() <= MAX_AGE_NANOS)
-                .map(Safety::safe);
+                .flatMap(latest -> latest.safe() && latest.hasMovable() ? hasReadyPeer : Optional.of(latest.safe()));
     }
 }

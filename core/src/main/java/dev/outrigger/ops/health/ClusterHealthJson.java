@@ -66,10 +66,16 @@ final class ClusterHealthJson {
                 .anyField("ready", details.map(MemberDetails::ready).orElse(null))
                 .anyField("restart_safe", row.isRestartSafe().orElse(null))
                 .anyField("leading", details.map(MemberDetails::leading).orElse(null))
-                .anyField("open", shards.map(known -> known.open().count()).orElse(null))
+                .anyField(
+                        "open",
+                        shards.map(known -> known.open().count())
+                                .or(() -> row.namedShards().map(MemberDetails.NamedCounts::open))
+                                .orElse(null))
                 .anyField(
                         "impaired",
-                        shards.map(known -> known.impaired().count()).orElse(null))
+                        shards.map(known -> known.impaired().count())
+                                .or(() -> row.namedShards().map(MemberDetails.NamedCounts::impaired))
+                                .orElse(null))
                 .anyField(
                         "takes_traffic",
                         details.map(MemberDetails::takesTraffic).orElse(null))

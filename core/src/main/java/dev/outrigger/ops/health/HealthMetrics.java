@@ -4,6 +4,7 @@ import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.ShardRecovery;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
@@ -11,6 +12,7 @@ import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.shard.ShardCounts;
 import dev.outrigger.shard.ShardStatus;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -50,6 +52,31 @@ public final class HealthMetrics {
     }
 
     private List<MetricFamily> families(HealthReport report) {
+        List<MetricFamily> families = new ArrayList<>(ofEveryNode(report));
+        if (report.shards().named()) {
+            families.addAll(ofRecovery(report));
+        }
+        return families;
+    }
+
+    private List<MetricFamily> ofRecovery(HealthReport report) {
+        ShardRecovery recovery = report.shards().recovery();
+        return List.of(
+                MetricFamily.gauge(
+                        prefix + "_shards_recovering",
+                        "Shards that are recovering. They also count as unavailable.",
+                        recovery::shards),
+                MetricFamily.gauge(
+                        prefix + "_shard_recovery_stalled_seconds",
+                        "The longest time for which a recovering shard has made no progress.",
+                        recovery::stalledSeconds),
+                verdict(
+                        "_waits_for_recovery",
+                        "1 if a probe fails only because shards are recovering, otherwise 0.",
+                        report.waitsForRecovery()));
+    }
+
+    private List<MetricFamily> ofEveryNode(HealthReport report) {
         return List.of(
                 verdict("_ready", "1 if /ready answers 200, otherwise 0.", report.isReady()),
                 verdict("_live", "1 if /livez answers 200, otherwise 0.", report.isLive()),

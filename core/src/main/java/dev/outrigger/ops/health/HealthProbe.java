@@ -75,7 +75,7 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
             return new StreamResponse(template.status(), template.headers(), new EmptyBody());
         }
         return shardListCache.respond(
-                new ShardListResponse(template, partialHealth, query.page()),
+                new ShardListResponse(template, partialHealth, query.page(), query.detailLevel()),
                 report.shards().isHung());
     }
 

@@ -4,6 +4,7 @@ import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.ShardReport;
 import dev.outrigger.shard.ShardCounts;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +28,9 @@ record NodeHealthSummary(OverallStatus status, String message, List<String> fail
             return new NodeHealthSummary(OverallStatus.ERROR, "No shard is open here");
         }
         ShardCounts counts = report.shards().counts().orElse(ShardCounts.NONE);
-        if (counts.active() > 0 && counts.unavailable() == counts.active()) {
+        if (counts.active() > 0
+                && counts.unavailable() == counts.active()
+                && !report.shards().isOnlyRecovering()) {
             return new NodeHealthSummary(OverallStatus.ERROR, "No shard is available here");
         }
         if (report.outageBy().isPresent() && report.isLive()) {
@@ -49,7 +52,15 @@ record NodeHealthSummary(OverallStatus status, String message, List<String> fail
 
     private static NodeHealthSummary failure(OverallStatus status, HealthReport report) {
         List<String> checks = checkNames(report, CheckReport::degrades);
-        return new NodeHealthSummary(status, checks.isEmpty() ? "Not all shards are healthy" : failing(checks), checks);
+        return new NodeHealthSummary(status, checks.isEmpty() ? shardFault(report.shards()) : failing(checks), checks);
+    }
+
+    /** Has no numbers, because other members log each change of it. */
+    private static String shardFault(ShardReport shards) {
+        if (!shards.isOnlyRecovering()) {
+            return "Not all shards are healthy";
+        }
+        return shards.recovery().isStalled() ? "The recovery of a shard has stalled" : "Shards are recovering";
     }
 
     private static String failing(List<String> checks) {
@@ -70,8 +81,9 @@ record NodeHealthSummary(OverallStatus status, String message, List<String> fail
         if (report.maintenanceReason().isPresent()) {
             return new NodeHealthSummary(OverallStatus.HEALTHY, "In maintenance");
         }
-        return new NodeHealthSummary(
-                OverallStatus.HEALTHY, report.shards().isEmpty() ? "All is well; no shards here" : "All is well");
+        boolean idle = report.shards().isEmpty()
+                || (report.shards().named() && report.shards().counts().get().active() == 0);
+        return new NodeHealthSummary(OverallStatus.HEALTHY, idle ? "All is well; no shards here" : "All is well");
     }
 
     private static List<String> checkNames(HealthReport report, Predicate<CheckReport> selected) {

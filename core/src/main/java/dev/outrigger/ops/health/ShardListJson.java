@@ -11,9 +11,12 @@ import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
+import dev.outrigger.shard.internal.NamedShardListener;
+import dev.outrigger.shard.internal.ShardFacts;
 import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The list of shards as a JSON array, with an index to select a page of it:
@@ -22,22 +25,23 @@ import java.util.concurrent.atomic.AtomicInteger;
  *   [{"id":0,"status":"healthy","is_leader":true,"raft_term":5,"commit_index":12345,"last_applied":12345},…]
  * </pre>
  *
- * <p>A shard with a name has the field {@code "name":"orders-3"} after its id.
+ * <p>A shard with a name has the field {@code "name":"orders-3"} after its id. A named shard may end with {@code "progress":{"done":5,"total":10}}
+ * and a {@code "reason"}. The reason is last, so that an entry can be cut before it for anonymous readers.
  *
  * <p>The ops lane fills the list, then several response bodies may read it. Its memory is reused when nobody reads it any more:
  * otherwise a node with 65,536 shards would allocate up to nine megabytes for each list. It does not use jackson-core, which takes
  * about four times as long.
  */
-final class ShardListJson implements ShardVisitor {
+final class ShardListJson implements ShardVisitor, NamedShardListener {
 
     /** About 400,000 shards without names: enough for any node, and a limit for a provider that never stops. */
     static final int MAX_BYTES = 48 << 20;
 
     /**
-     * The longest possible entry is shorter: five numbers, the longest texts, the field names, and a name, whose
+     * The longest possible entry is shorter: seven numbers, the longest texts, the field names, a name and a reason, whose
      * characters need up to three bytes each.
      */
-    static final int MAX_ENTRY_BYTES = 256 + 3 * ShardNameCheck.MAX_LENGTH;
+    static final int MAX_ENTRY_BYTES = 384 + 2 * 3 * ShardNameCheck.MAX_LENGTH;
 
     private static final ShardStatus[] STATUSES = ShardStatus.values();
     private static final byte[] ID = ascii("{\"id\":");
@@ -45,15 +49,22 @@ final class ShardListJson implements ShardVisitor {
     private static final byte[][] STATUS = statusFields();
     private static final byte[] COMMIT_INDEX = ascii(",\"commit_index\":");
     private static final byte[] LAST_APPLIED = ascii(",\"last_applied\":");
+    private static final byte[] DONE = ascii(",\"progress\":{\"done\":");
+    private static final byte[] TOTAL = ascii(",\"total\":");
+    private static final byte[] REASON = ascii(",\"reason\":\"");
     private static final byte[] NULL = ascii("null");
 
     private byte[] bytes = new byte[1 << 12];
     private int length;
     private int[] ids = new int[32];
     private int[] ends = new int[32];
+    private short[] reasonLengths = new short[32];
     private byte[] statuses = new byte[32];
     private int count;
     private boolean truncated;
+
+    /** Those of the shard that comes next; null unless the shards are named. */
+    private @Nullable ShardFacts facts;
 
     /** The number of response bodies that copy from this list at the moment. Changed by the event loop and by other threads. */
     private final AtomicInteger readers = new AtomicInteger();
@@ -75,8 +86,14 @@ final class ShardListJson implements ShardVisitor {
         length = 0;
         count = 0;
         truncated = false;
+        facts = null;
         bytes[length++] = '[';
         return this;
+    }
+
+    @Override
+    public void nextShard(ShardFacts next) {
+        facts = next;
     }
 
     @Override
@@ -98,13 +115,14 @@ final class ShardListJson implements ShardVisitor {
         }
         put(ID);
         putNumber(id);
-        putName(ShardNameCheck.validOrNone(name));
+        putString(NAME, ShardNameCheck.validOrNone(name));
         put(STATUS[2 * status.ordinal() + (leadership == Leadership.LOCAL ? 1 : 0)]);
         putNumber(term);
         put(COMMIT_INDEX);
         putNumber(commitIndex);
         put(LAST_APPLIED);
         putNumber(lastApplied);
+        reasonLengths[count] = facts == null ? 0 : putFacts(facts);
         bytes[length++] = '}';
         ids[count] = id;
         ends[count] = length;
@@ -154,6 +172,11 @@ final class ShardListJson implements ShardVisitor {
         return ends[position];
     }
 
+    /** Returns how many bytes before the closing brace of an entry only authorised readers may see. */
+    int reasonLength(int position) {
+        return reasonLengths[position];
+    }
+
     void addReader() {
         readers.incrementAndGet();
     }
@@ -174,6 +197,7 @@ final class ShardListJson implements ShardVisitor {
             int more = count + count / 2;
             ids = Arrays.copyOf(ids, more);
             ends = Arrays.copyOf(ends, more);
+            reasonLengths = Arrays.copyOf(reasonLengths, more);
             statuses = Arrays.copyOf(statuses, more);
         }
     }
@@ -183,15 +207,30 @@ final class ShardListJson implements ShardVisitor {
         length += text.length;
     }
 
-    private void putName(String name) {
-        if (name.isEmpty()) {
+    /** Returns the length of the field with the reason. */
+    private short putFacts(ShardFacts shard) {
+        if (shard.isRecovering()) {
+            put(DONE);
+            putNumber(shard.done());
+            put(TOTAL);
+            putNumber(shard.total() == 0 ? -1 : shard.total());
+            bytes[length++] = '}';
+        }
+        int start = length;
+        putString(REASON, ShardNameCheck.printable(shard.reason()));
+        return (short) (length - start);
+    }
+
+    /** Writes a field with a printable text, unless that is empty. */
+    private void putString(byte[] field, String text) {
+        if (text.isEmpty()) {
             return;
         }
-        put(NAME);
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
+        put(field);
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
             if (c > '~') {
-                putText(name.substring(i).getBytes(UTF_8)); // Rare, so it may allocate memory.
+                putText(text.substring(i).getBytes(UTF_8)); // Rare, so it may allocate memory.
                 break;
             }
             putText((byte) c);
@@ -245,6 +284,13 @@ final class ShardListJson implements ShardVisitor {
                 .field("raft_term", JsonSchema.integer().nullable())
                 .field("commit_index", JsonSchema.integer().nullable())
                 .field("last_applied", JsonSchema.integer().nullable())
+                .optional(
+                        "progress",
+                        JsonSchema.object()
+                                .field("done", JsonSchema.integer())
+                                .field("total", JsonSchema.integer().nullable())
+                                .named("ShardProgress"))
+                .optional("reason", JsonSchema.string())
                 .named("Shard");
     }
 }

@@ -13,7 +13,8 @@ import java.util.Optional;
  *
  * @param template has the status code and the header fields, with or without the shards
  */
-record ShardListResponse(CompleteResponse template, PartialHealthJson partialHealth, ShardPageQuery page) {
+record ShardListResponse(
+        CompleteResponse template, PartialHealthJson partialHealth, ShardPageQuery page, DetailLevel detailLevel) {
 
     /** A list up to this size is sent in one piece, with its length. */
     private static final int MAX_BUFFERED_BYTES = 64 << 10;
@@ -23,7 +24,7 @@ record ShardListResponse(CompleteResponse template, PartialHealthJson partialHea
 
     /** Returns the response with the shards. Called on the event loop. */
     Response withShards(ShardListCache cache, ShardListJson shards) {
-        BodyStream body = new ShardListBody(partialHealth, cache, page, shards.length());
+        BodyStream body = new ShardListBody(partialHealth, cache, page, detailLevel, shards.length());
         boolean isShort = shards.length() <= MAX_BUFFERED_BYTES || page.limit() <= MAX_BUFFERED_SHARDS;
         return isShort ? buffered(body) : new StreamResponse(template.status(), template.headers(), body);
     }
@@ -57,6 +58,7 @@ record ShardListResponse(CompleteResponse template, PartialHealthJson partialHea
         private final PartialHealthJson partialHealth;
         private final ShardListCache cache;
         private final ShardPageQuery page;
+        private final DetailLevel detailLevel;
         private final ByteBuffer piece;
         private Stage stage = Stage.HEAD;
 
@@ -66,10 +68,16 @@ record ShardListResponse(CompleteResponse template, PartialHealthJson partialHea
         private int copiedShards;
 
         /** @param listBytes the length of the whole list, which may grow while it is sent */
-        ShardListBody(PartialHealthJson partialHealth, ShardListCache cache, ShardPageQuery page, int listBytes) {
+        ShardListBody(
+                PartialHealthJson partialHealth,
+                ShardListCache cache,
+                ShardPageQuery page,
+                DetailLevel detailLevel,
+                int listBytes) {
             this.partialHealth = partialHealth;
             this.cache = cache;
             this.page = page;
+            this.detailLevel = detailLevel;
             this.piece = ByteBuffer.allocate(Math.min(PIECE_BYTES, listBytes + ShardListJson.MAX_ENTRY_BYTES + 2));
             this.lastId = page.after();
             cache.bodyOpened();
@@ -142,7 +150,10 @@ record ShardListResponse(CompleteResponse template, PartialHealthJson partialHea
                 piece.put((byte) ',');
             }
             copiedShards++;
-            piece.put(shards.bytes(), shards.start(position), shards.end(position) - shards.start(position));
+            int start = shards.start(position);
+            int withheld = detailLevel == DetailLevel.FULL ? 0 : shards.reasonLength(position);
+            piece.put(shards.bytes(), start, shards.end(position) - 1 - withheld - start)
+                    .put((byte) '}');
         }
     }
 }

@@ -122,7 +122,8 @@ public final class SummaryRoute implements Handler {
                 shards.leading(),
                 shardsAllowRestart.get(),
                 problems,
-                shards.led());
+                shards.led(),
+                shards.named());
     }
 
     @Override

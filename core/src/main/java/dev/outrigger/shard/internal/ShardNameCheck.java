@@ -29,6 +29,20 @@ public final class ShardNameCheck {
         return name != null && isValid(name) ? name : NONE;
     }
 
+    /** Returns a text that is valid as a name, or empty: a long one is cut, and what cannot be printed is replaced. */
+    public static String printable(String text) {
+        if (text.isEmpty() || isValid(text)) {
+            return text;
+        }
+        StringBuilder shown = new StringBuilder();
+        text.codePoints().limit(MAX_LENGTH + 1).forEach(c -> shown.appendCodePoint(isPrintable(c) ? c : '\uFFFD'));
+        if (shown.length() > MAX_LENGTH) {
+            shown.setLength(Character.isLowSurrogate(shown.charAt(MAX_LENGTH - 1)) ? MAX_LENGTH - 2 : MAX_LENGTH - 1);
+            shown.append('…');
+        }
+        return shown.toString();
+    }
+
     /** Returns a shard as messages name it: {@code 7}, or {@code 7 (orders-3)}. */
     public static String describe(int id, String name) {
         return name.isEmpty() ? Integer.toString(id) : id + " (" + name + ")";

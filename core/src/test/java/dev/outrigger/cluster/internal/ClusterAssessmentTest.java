@@ -182,7 +182,8 @@ class ClusterAssessmentTest {
                 "All is well",
                 true,
                 Optional.empty(),
-                Optional.of(new MemberDetails(ready, takesTraffic, 2, Optional.of(true), List.of(), ShardIdSet.NONE)));
+                Optional.of(new MemberDetails(
+                        ready, takesTraffic, 2, Optional.of(true), List.of(), ShardIdSet.NONE, Optional.empty())));
     }
 
     @Test
@@ -232,7 +233,8 @@ class ClusterAssessmentTest {
                 "All is well",
                 true,
                 Optional.of(new ShardSummary(0, ShardIdSet.NONE, ShardIdSet.NONE, ShardIdSet.NONE, new TreeMap<>())),
-                Optional.of(new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE)));
+                Optional.of(new MemberDetails(
+                        true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE, Optional.empty())));
         assessment.addAnswer("n1", MemberStatus.UP, ready);
         assessment.addPeer("n2", MemberStatus.UP, peer(false, ready));
         assessment.addPeer("n3", MemberStatus.UNREACHABLE, Optional.empty());

@@ -51,7 +51,8 @@ class PeerSummaryCheckTest {
                                     "",
                                     "",
                                     Optional.of(new MemberProblem.Since(Instant.EPOCH, true)))),
-                    ShardIdSet.parse("0-1,7"))));
+                    ShardIdSet.parse("0-1,7"),
+                    Optional.empty())));
 
     private ServerSocket peer;
 

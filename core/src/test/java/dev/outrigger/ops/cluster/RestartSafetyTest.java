@@ -30,7 +30,7 @@ class RestartSafetyTest {
     void aNodeWithoutShardsMayStop() throws Exception {
         assertThat(verdict())
                 .isEqualTo(new RestartSafety(
-                        List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), 100, false, false));
+                        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), 100, false, false));
         assertThat(verdict().isSafe()).isTrue();
         assertThat(verdict().isSafeToLeave()).isTrue();
     }
@@ -105,7 +105,16 @@ class RestartSafetyTest {
         replicas.shard(9, 2).with(LOCAL, VOTER, IN_SYNC).with(REMOTE, VOTER, OFFLINE, OFFLINE);
         assertThat(verdict())
                 .isEqualTo(new RestartSafety(
-                        List.of(9), List.of(9), List.of(9), List.of(), List.of(), Map.of(), 100, true, false));
+                        List.of(9),
+                        List.of(9),
+                        List.of(9),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        100,
+                        true,
+                        false));
     }
 
     @Test
@@ -144,7 +153,7 @@ class RestartSafetyTest {
         replicas.shard(2).with(LOCAL, NON_VOTER, BEHIND);
         assertThat(verdict().forOnlyMember())
                 .isEqualTo(new RestartSafety(
-                        List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), 50, false, false));
+                        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), 50, false, false));
         assertThat(verdict().forOnlyMember().isSafe()).isTrue();
     }
 
@@ -195,7 +204,7 @@ class RestartSafetyTest {
                         ShardState.unreplicated(5, ShardStatus.UNAVAILABLE)));
         assertThat(RestartSafety.of(plain))
                 .isEqualTo(new RestartSafety(
-                        List.of(), List.of(), List.of(), List.of(3), List.of(), Map.of(), 50, false, false));
+                        List.of(), List.of(), List.of(), List.of(3), List.of(), List.of(), Map.of(), 50, false, false));
     }
 
     @Test
@@ -262,7 +271,16 @@ class RestartSafetyTest {
     @Test
     void thePercentageIsValidated() {
         assertThatThrownBy(() -> new RestartSafety(
-                        List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), Double.NaN, false, false))
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        Double.NaN,
+                        false,
+                        false))
                 .hasMessage("recoveredPercent: NaN (expected: 0 to 100)");
     }
 

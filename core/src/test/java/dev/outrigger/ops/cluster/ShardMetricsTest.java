@@ -14,6 +14,7 @@ import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,8 @@ class ShardMetricsTest {
 
     private String text() {
         return MetricsRenderer.render(
-                MetricsCollector.of("x", List.of(metrics.source("x", metrics::shardsAllowRestart)))
+                MetricsCollector.of(
+                                "x", List.of(metrics.source("x", () -> metrics.shardsAllowRestart(Optional.empty()))))
                         .collect(),
                 ExpositionFormat.TEXT_0_0_4);
     }

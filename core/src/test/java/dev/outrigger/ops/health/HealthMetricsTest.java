@@ -11,6 +11,7 @@ import dev.outrigger.health.internal.CheckTotals;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.MonitorState;
+import dev.outrigger.health.internal.ShardRecovery;
 import dev.outrigger.health.internal.ShardReport;
 import dev.outrigger.health.internal.ShardsAtFault;
 import dev.outrigger.health.internal.TrafficConditions;
@@ -51,7 +52,9 @@ class HealthMetricsTest {
             List.of(),
             new ShardReport(
                     Optional.of(new ShardCounts(1024, 16, 14, 1, 1, 0)),
+                    false,
                     new ShardsAtFault(List.of(), ""),
+                    new ShardRecovery(0, List.of(), 0, ""),
                     true,
                     true,
                     false,

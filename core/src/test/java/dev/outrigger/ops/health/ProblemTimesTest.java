@@ -87,7 +87,8 @@ class ProblemTimesTest {
     /** Observes a cluster a second later in which n2 tells these problems, and returns that time. */
     private Instant tells(MemberProblem... problems) {
         OverallStatus health = problems.length == 0 ? OverallStatus.HEALTHY : OverallStatus.DEGRADED;
-        MemberDetails details = new MemberDetails(true, true, 0, Optional.empty(), List.of(problems), ShardIdSet.NONE);
+        MemberDetails details = new MemberDetails(
+                true, true, 0, Optional.empty(), List.of(problems), ShardIdSet.NONE, Optional.empty());
         return observe(
                 health, Optional.of(new MemberSummary(health, "", false, Optional.empty(), Optional.of(details))));
     }

@@ -61,7 +61,8 @@ class ShardListTest {
         ShardListResponse pending = new ShardListResponse(
                 Response.json(200, new byte[0]),
                 new PartialHealthJson(JsonWriter.object(json -> json.field("ok", true)), List.of()),
-                ShardPageQuery.ALL);
+                ShardPageQuery.ALL,
+                DetailLevel.FULL);
         Response earlier = cache.respond(pending, false);
         client.lane.runAll();
 

@@ -83,8 +83,8 @@ class StatusProblemsTest {
     }
 
     private void tells(String address, MemberStatus status, MemberProblem... problems) {
-        MemberDetails details =
-                new MemberDetails(false, false, 0, Optional.of(true), List.of(problems), ShardIdSet.NONE);
+        MemberDetails details = new MemberDetails(
+                false, false, 0, Optional.of(true), List.of(problems), ShardIdSet.NONE, Optional.empty());
         rows.add(new MemberRow(
                 address,
                 status,

@@ -71,7 +71,8 @@ class StatusTextTest {
                 "Not all shards are healthy",
                 true,
                 Optional.empty(),
-                Optional.of(new MemberDetails(true, true, 1, Optional.of(false), List.of(), ShardIdSet.NONE)));
+                Optional.of(new MemberDetails(
+                        true, true, 1, Optional.of(false), List.of(), ShardIdSet.NONE, Optional.empty())));
         MemberHealth away = new MemberHealth(
                 "n2",
                 MemberStatus.UNREACHABLE,
