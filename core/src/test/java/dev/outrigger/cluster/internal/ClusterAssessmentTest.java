@@ -187,6 +187,31 @@ class ClusterAssessmentTest {
     }
 
     @Test
+    void besideNamedShardsAnAbsentMemberBlocksRestartsUntilItIsDeclaredDead() {
+        MemberDetails counts = new MemberDetails(
+                true,
+                true,
+                1,
+                Optional.of(true),
+                List.of(),
+                ShardIdSet.NONE,
+                Optional.of(new MemberDetails.NamedCounts(1, 0)));
+        MemberSummary named = new MemberSummary(OverallStatus.HEALTHY, "", true, Optional.empty(), Optional.of(counts));
+        assessment.addAnswer("n1", MemberStatus.UP, named);
+        assessment.addPeer("n2", MemberStatus.UP, peer(false, named));
+        assessment.addPeer("n3", MemberStatus.UNREACHABLE, peer(true, named));
+        assessment.addPeer("n4", MemberStatus.DOWN, peer(false, named));
+        assessment.addPeer("n5", MemberStatus.JOINING, peer(true, named));
+        assertThat(result().hasReadyPeer()).hasValue(false);
+
+        assessment.addPeer("n6", MemberStatus.UP, peer(true, restartSafe(true)));
+
+        assertThat(result().hasReadyPeer()).hasValue(true);
+        assertThat(result().ownRow().orElseThrow().membersNotReady()).containsExactly("n2", "n3");
+        assertThat(result().rowOf("n6").orElseThrow().isRestartSafe()).hasValue(false);
+    }
+
+    @Test
     void whileOneMemberTakesNoTrafficOnlyThatOneCanGoDown() {
         assessment.addAnswer("n1", MemberStatus.UP, restartSafe(true));
         assessment.addPeer("n2", MemberStatus.UP, peer(true, restartSafe(false)));
