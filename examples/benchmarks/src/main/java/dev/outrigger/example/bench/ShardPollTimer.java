@@ -1,0 +1,104 @@
+package dev.outrigger.example.bench;
+
+import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.shard.NamedShard;
+import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.shard.ShardState;
+import dev.outrigger.shard.ShardStatus;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+
+/**
+ * Measures the CPU time of one poll of named shards, and of the same shards with {@link ShardProvider#of}. Both hosts list them in the same
+ * random order, and create each state and each name anew, as an engine's {@code toString()} does. The two take turns.
+ */
+public final class ShardPollTimer {
+
+    private static final int WARM_UPS = 150;
+    private static final int POLLS = 101;
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    private ShardPollTimer() {}
+
+    /** Prints the medians and their ratios. */
+    public static void main(String[] args) throws InterruptedException {
+        double few = compare(10_000);
+        double many = compare(100_000);
+        System.out.printf(Locale.ROOT, "named, 100,000 : 10,000 shards = %.1f%n", many / few);
+    }
+
+    /** Returns the milliseconds for the named shards. */
+    private static double compare(int shards) throws InterruptedException {
+        List<Integer> ids = new ArrayList<>(IntStream.range(0, shards).boxed().toList());
+        Collections.shuffle(ids, new Random(1));
+        try (Polls named = new Polls(ShardProvider.named(() ->
+                        ids.stream().map(id -> NamedShard.of("orders-" + id)).toList()));
+                Polls numbered = new Polls(ShardProvider.of(
+                        shards, () -> ids.stream().map(ShardPollTimer::state).toList()))) {
+            for (int i = 0; i < WARM_UPS + POLLS; i++) {
+                named.poll();
+                numbered.poll();
+            }
+            System.out.printf(
+                    Locale.ROOT,
+                    "CPU of a poll of %,d shards, named : numbered = %.2f : %.2f ms = %.2f%n",
+                    shards,
+                    named.medianMillis(),
+                    numbered.medianMillis(),
+                    named.medianMillis() / numbered.medianMillis());
+            return named.medianMillis();
+        }
+    }
+
+    private static ShardState state(int id) {
+        return ShardState.unreplicated(id, ShardStatus.HEALTHY).withName("orders-" + id);
+    }
+
+    /** A monitor whose only calls are the polls of its shards. */
+    private static final class Polls implements AutoCloseable {
+
+        private final ExecutorService thread = Executors.newSingleThreadExecutor();
+        private final BlockingQueue<Long> ended = new LinkedBlockingQueue<>();
+        private final List<Long> nanos = new ArrayList<>();
+        private final HealthMonitor monitor;
+
+        Polls(ShardProvider provider) {
+            monitor = HealthMonitor.builder()
+                    .shards(provider)
+                    .executor(call -> thread.execute(() -> measure(call)))
+                    .build();
+            monitor.start();
+        }
+
+        private void measure(Runnable call) {
+            long start = THREADS.getCurrentThreadCpuTime();
+            call.run();
+            ended.add(THREADS.getCurrentThreadCpuTime() - start);
+        }
+
+        void poll() throws InterruptedException {
+            monitor.beginRound();
+            nanos.add(ended.take());
+        }
+
+        double medianMillis() {
+            return nanos.stream().skip(WARM_UPS).sorted().toList().get(POLLS / 2) / 1e6;
+        }
+
+        @Override
+        public void close() {
+            monitor.close();
+            thread.shutdown();
+        }
+    }
+}
