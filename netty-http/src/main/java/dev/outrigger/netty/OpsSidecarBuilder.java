@@ -388,7 +388,8 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Sets the shard that {@code /health/quick} looks at. The probe answers 503 if this shard is unavailable. Choose
      * one that the node needs for most requests. While this shard is not open on this node, the open shard with the
-     * lowest id takes its place.
+     * lowest id takes its place. It has no effect with {@linkplain ShardProvider#named named shards}, for which the
+     * {@link #shardRule} decides this probe too.
      *
      * <p>Default: shard 0.
      *
@@ -405,7 +406,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * traffic as long as one of its shards works, and {@link ShardRule#anyAvailable()} also while it has none.
      * {@code /ready} keeps its own {@link #shardRule}.
      *
-     * <p>Default: no rule, so one shard decides.
+     * <p>Default: no rule, so one shard decides. With named shards, the shard rule decides.
      */
     public OpsSidecarBuilder quickRule(ShardRule rule) {
         config.health.quickRule(rule);
@@ -432,7 +433,7 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: at least one shard must be available, if there are any. That is {@link ShardRule#oneAvailable()} on a
      * {@linkplain #singleNode single node}. On a member of a cluster it is {@link ShardRule#anyAvailable()}, because a
-     * member that has just joined has no shards yet.
+     * member that has just joined has no shards yet. With named shards, both rules accept a node that has none.
      */
     public OpsSidecarBuilder shardRule(ShardRule rule) {
         config.shardRule = Optional.of(rule);
@@ -721,8 +722,8 @@ public final class OpsSidecarBuilder implements Registrar {
      * Declares whether this node is the only one. {@linkplain #secrets Secrets} can be changed only on a single node,
      * since a change would not reach the others. A single node without a {@link #cluster} also reports no shard as at
      * risk from a restart, since it has no replicas to wait for. The default of {@link #shardRule} depends on this
-     * setting too. With {@code false}, or while the host reports a remote replica, the risks of a restart count even if
-     * the cluster lists no other member.
+     * setting too. With {@code false}, or while the host reports a remote replica or a movable shard, the risks of a
+     * restart count even if the cluster lists no other member.
      *
      * <p>Default: for secrets and the shard rule, a node without a cluster counts as single. For the risks of a restart
      * it does not, because it may have replicas of which the sidecar knows nothing.

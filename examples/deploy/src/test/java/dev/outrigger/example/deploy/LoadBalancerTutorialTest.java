@@ -43,7 +43,7 @@ class LoadBalancerTutorialTest {
 
             assertThat(project.resolve("node-1.log"))
                     .content()
-                    .containsPattern("WARN .*shard 0 is unavailable.*refuses traffic");
+                    .containsPattern("WARN .*Shards orders \\(damaged\\) and users \\(damaged\\) are unavailable");
             // A scrape that begins while the sidecar closes its connections is broken off, and rightly logged.
             String log = Files.readString(project.resolve("node-2.log"))
                     .replaceFirst(".*route=/metrics outcome=broken_off.*\\R(?=.*the sidecar is closed)", "");

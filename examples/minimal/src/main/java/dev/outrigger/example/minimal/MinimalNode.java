@@ -6,8 +6,8 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.metrics.SimpleclientSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
-import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Counter;
@@ -29,7 +29,7 @@ public final class MinimalNode {
 
     static OpsSidecarBuilder builder(String name, int port, Path data) {
         HealthCheck disk = () -> Files.isWritable(data) ? HealthResult.healthy() : HealthResult.unhealthy("read-only");
-        ShardProvider shards = ShardProvider.of(2, () -> List.of(shard(0, data), shard(1, data)));
+        ShardProvider shards = ShardProvider.named(() -> List.of(shard("orders", data), shard("users", data)));
         return OpsSidecar.builder(name)
                 .listen("127.0.0.1", port)
                 .check("disk", CheckOptions.readiness(), disk)
@@ -38,8 +38,8 @@ public final class MinimalNode {
                 .metrics(SimpleclientSource.of(CollectorRegistry.defaultRegistry));
     }
 
-    private static ShardState shard(int id, Path data) {
-        boolean broken = Files.exists(data.resolve("broken-" + id)); // Ask your engine instead.
-        return ShardState.unreplicated(id, broken ? ShardStatus.UNAVAILABLE : ShardStatus.HEALTHY);
+    private static NamedShard shard(String name, Path data) {
+        boolean broken = Files.exists(data.resolve("broken-" + name)); // Ask your engine instead.
+        return broken ? NamedShard.of(name).status(ShardStatus.UNAVAILABLE, "damaged") : NamedShard.of(name);
     }
 }

@@ -45,10 +45,13 @@ class MinimalNodeTest {
     }
 
     @Test
-    void aNodeWithoutItsFirstShardIsReadyButRefusesTraffic() throws Exception {
-        Files.createFile(data.resolve("broken-0"));
+    void aNodeTakesTrafficUntilItsLastShardIsBroken() throws Exception {
+        Files.createFile(data.resolve("broken-orders"));
         sidecar.runChecks();
-        assertEquals(200, status("/ready"));
+        assertEquals(200, status("/health/quick"));
+
+        Files.createFile(data.resolve("broken-users"));
+        sidecar.runChecks();
         assertEquals(503, status("/health/quick"));
     }
 

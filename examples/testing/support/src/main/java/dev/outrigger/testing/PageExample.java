@@ -2,6 +2,7 @@ package dev.outrigger.testing;
 
 import java.io.IOException;
 import java.io.StringWriter;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URI;
@@ -82,6 +83,13 @@ public final class PageExample implements AutoCloseable {
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         }
+    }
+
+    /** Calls the only constructor of a type of the page. */
+    public Object create(String type, Object... arguments) throws ReflectiveOperationException {
+        Constructor<?> constructor = loader.loadClass(type).getDeclaredConstructors()[0];
+        constructor.setAccessible(true);
+        return constructor.newInstance(arguments);
     }
 
     @Override

@@ -35,6 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -168,6 +169,25 @@ final class SidecarGuidesTest {
                                     .orElseThrow(),
                             named))
                     .contains("\"auth_enabled\":true", "\"may_write\":true");
+        }
+    }
+
+    @Test
+    @Tag("documents")
+    void namedShardsShowTheirReasonAndTheirProgress() throws Exception {
+        try (PageExample page = compile("clusters")) {
+            List<Object> partitions = new CopyOnWriteArrayList<>();
+            OpsSidecar node = start(page.call(OpsSidecarBuilder.class, "Partition.sidecar", partitions)
+                    .listen(LOOPBACK, 0));
+            await().until(node::isReady);
+
+            partitions.add(page.create("Partition", "orders-0", "disk full", 0L, 0L));
+            partitions.add(page.create("Partition", "orders-1", null, 5L, 10L));
+            node.runChecks();
+
+            assertThat(get(node, "/?verbose"))
+                    .contains("orders-0 (disk full) is unavailable", "orders-1 (50%) is recovering");
+            assertThat(get(node, "/cluster/restart-safety")).startsWith("503").contains("no_ready_member");
         }
     }
 
