@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reports the state of the cluster that this node belongs to, and removes nodes from it. Implemented by the host on top
- * of its membership system: a gossip protocol, a Raft group, a lock service.
+ * Reports the state of the cluster that this node belongs to. Implemented by the host on top of its membership system: a
+ * gossip protocol, a Raft group, a lock service. Only {@link #state()} is required, so a lambda is enough.
  *
  * <p>Called on sidecar threads, never on an event loop. {@link #state()} is called once a second in the background, and
  * when a client reads the cluster, so two calls may overlap, but never more. One call about shard regions may run
@@ -17,6 +17,7 @@ import java.util.Set;
  *
  * <p>If the node has shards too, an id must stand for the same shard on all members.
  */
+@FunctionalInterface
 public interface ClusterProvider {
 
     /**
@@ -52,16 +53,28 @@ public interface ClusterProvider {
      * of its own, without a time limit. Called again only after a failure; it should then continue, or do nothing if
      * the node has already left. The sidecar keeps running until the host closes it, which this method may do too.
      *
+     * <p>Only the route {@code CLUSTER_LEAVE} calls this method. A sidecar that enables that route does not start unless
+     * the provider overrides it. Default: throws an {@link UnsupportedOperationException}.
+     *
      * @throws Exception if the node is still in the cluster, or may be
      */
-    void leave() throws Exception;
+    default void leave() throws Exception {
+        throw new UnsupportedOperationException(
+                "The ClusterProvider does not implement leave(). Implement it, or do not enable the route CLUSTER_LEAVE.");
+    }
 
     /**
      * Declares another member dead, so that the cluster continues without it.
+     *
+     * <p>Only the route {@code CLUSTER_DOWN} calls this method. A sidecar that enables that route does not start unless
+     * the provider overrides it. Default: throws an {@link UnsupportedOperationException}.
      *
      * @param address the address of a member that {@link #state()} has reported; never this node
      * @throws Exception if this failed, or took longer than 3 seconds; the method may return as soon as the operation
      *     has started
      */
-    void down(NodeAddress address) throws Exception;
+    default void down(NodeAddress address) throws Exception {
+        throw new UnsupportedOperationException(
+                "The ClusterProvider does not implement down(address). Implement it, or do not enable the route CLUSTER_DOWN.");
+    }
 }

@@ -6,10 +6,10 @@ import dev.outrigger.http.Route;
 /** A route of the sidecar that is disabled by default, and responds with 404 until the host enables it. */
 public enum OptionalRoute {
 
-    /** {@code POST /cluster/leave}: removes this node from the cluster. Needs a cluster. */
+    /** {@code POST /cluster/leave}: removes this node from the cluster. Needs a cluster whose provider implements {@code leave}. */
     CLUSTER_LEAVE(Method.POST, "/cluster/leave", "Takes this node out of the cluster", true),
 
-    /** {@code POST /cluster/down}: declares another member dead. Needs a cluster. */
+    /** {@code POST /cluster/down}: declares another member dead. Needs a cluster whose provider implements {@code down}. */
     CLUSTER_DOWN(Method.POST, "/cluster/down", "Declares another member dead", true),
 
     /** {@code GET /admin/threads}: the threads of the process with their stacks. */

@@ -487,7 +487,8 @@ public final class OpsSidecarBuilder implements Registrar {
      * internals of the process.
      *
      * <p>{@link #start()} throws an {@link IllegalArgumentException} if the route
-     * {@linkplain OptionalRoute#needsCluster() needs a cluster} and {@link #cluster} was not called.
+     * {@linkplain OptionalRoute#needsCluster() needs a cluster} and {@link #cluster} was not called, or if the provider
+     * does not implement the method that the route calls.
      */
     public OpsSidecarBuilder enable(OptionalRoute route) {
         config.enabledRoutes.add(requireNonNull(route, "route"));

@@ -2,6 +2,7 @@ package dev.outrigger.netty;
 
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ConnectivityProbe;
+import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.cluster.internal.ClusterStateCheck;
 import dev.outrigger.cluster.internal.ConnectivityChecks;
@@ -199,7 +200,7 @@ final class SidecarConfig {
     /**
      * Checks the settings that depend on each other.
      *
-     * @throws IllegalArgumentException if an enabled route needs a cluster and there is none
+     * @throws IllegalArgumentException if an enabled route needs a cluster and there is none, or its provider cannot serve the route
      */
     void validate() {
         for (OptionalRoute route : enabledRoutes) {
@@ -207,6 +208,26 @@ final class SidecarConfig {
                 throw new IllegalArgumentException(
                         "The route " + route + " needs a cluster. Call cluster(...), or do not enable the route.");
             }
+        }
+        requireOverride(OptionalRoute.CLUSTER_LEAVE, "leave");
+        requireOverride(OptionalRoute.CLUSTER_DOWN, "down", NodeAddress.class);
+    }
+
+    /** A request would find out too late: a leave drains the node for good before it calls the provider. */
+    private void requireOverride(OptionalRoute route, String method, Class<?>... parameters) {
+        if (enabledRoutes.contains(route)
+                && inheritsDefault(cluster.orElseThrow().provider().host(), method, parameters)) {
+            throw new IllegalArgumentException("The route " + route + " calls ClusterProvider." + method
+                    + ", which the provider does not implement. Override that method, or do not enable the route.");
+        }
+    }
+
+    private static boolean inheritsDefault(ClusterProvider provider, String method, Class<?>... parameters) {
+        try {
+            return provider.getClass().getMethod(method, parameters).getDeclaringClass() == ClusterProvider.class;
+        } catch (NoSuchMethodException | LinkageError | SecurityException unknown) {
+            // Reflection fails if another method of the provider names a class that is absent. Such a provider still works.
+            return false;
         }
     }
 
