@@ -30,37 +30,25 @@ final class NamedShardProvider implements ShardProvider {
         if (shards.hasNull() && !visitor.shard(-1, "", null, null, UNKNOWN, UNKNOWN, UNKNOWN)) {
             return;
         }
-        for (int i = 0; i < shards.size(); i++) {
-            NamedShard shard = shards.shard(i);
+        shards.forEach((id, name, shard) -> {
             listener.nextShard(shard.facts);
-            if (!visitor.shard(
-                    shards.id(i),
-                    shards.name(i),
-                    shard.effectiveStatus(),
-                    shard.leadership,
-                    UNKNOWN,
-                    UNKNOWN,
-                    UNKNOWN)) {
-                return;
-            }
-        }
+            return visitor.shard(id, name, shard.effectiveStatus(), shard.leadership, UNKNOWN, UNKNOWN, UNKNOWN);
+        });
     }
 
     @Override
     public void visitReplicas(ReplicaVisitor visitor) throws Exception {
         ShardNumbering.Numbered shards = numbering.read(host);
         NamedShardListener listener = begin(visitor);
-        for (int i = 0; i < shards.size(); i++) {
-            NamedShard shard = shards.shard(i);
+        shards.forEach((id, name, shard) -> {
             listener.nextShard(shard.facts);
-            if (!visitor.shard(shards.id(i), shards.name(i), shard.facts.minInSync())) {
-                return;
-            }
+            boolean more = visitor.shard(id, name, shard.facts.minInSync());
             boolean serves = shard.effectiveStatus() != ShardStatus.UNAVAILABLE;
             visitor.replica(
                     ReplicaLocation.LOCAL, ReplicaRole.NON_VOTER, serves ? ReplicaState.IN_SYNC : ReplicaState.OFFLINE);
             visitRemoteReplicas(shard.facts, visitor);
-        }
+            return more;
+        });
     }
 
     private static NamedShardListener begin(Object visitor) {

@@ -15,20 +15,24 @@ import org.jspecify.annotations.Nullable;
  * Gives each named shard an id, and forgets the name when the host no longer lists it. A new name gets the next id and not a freed one, so that
  * neither a client nor the counter of arrivals takes it for the shard that has left.
  *
- * <p>Safe for use by any thread. The host is never called under the lock.
+ * <p>Most lists have the same names as the one before. Such a list costs one lookup for each shard, and no sorting.
+ *
+ * <p>Safe for use by any thread. The host is never called under the lock, which guards all fields.
  */
 final class ShardNumbering {
 
-    /** By the name of the shard, or by its position among those without a name. Guarded by this. */
+    /** By the name of the shard, or by its position among those without a name. */
     private final Map<Object, Slot> slots = new HashMap<>();
 
-    /** The same slots, by ascending id. Guarded by this. */
-    private final List<Slot> ordered = new ArrayList<>();
+    /** The ids of all slots in ascending order. The array is replaced, and never changed. */
+    private int[] ids = {};
 
-    /** Guarded by this. */
+    /** The names to show, in the order of the ids. The array is replaced, and never changed. */
+    private String[] names = {};
+
     private int nextId;
 
-    /** How many lists have been numbered. Written under the lock. */
+    /** How many lists have been numbered. Also read without the lock. */
     private volatile long lists;
 
     ShardNumbering() {}
@@ -38,31 +42,32 @@ final class ShardNumbering {
         nextId = firstId;
     }
 
-    /** A name that has an id. Key, name and id never change once it is in {@link #ordered}; the rest is guarded by the numbering. */
     private static final class Slot {
-        final Object key;
         final String shownName;
-        int id;
-        long lastList;
-        NamedShard shard;
+        int id = -1;
 
-        Slot(Object key, NamedShard shard) {
-            this.key = key;
-            this.shownName = ShardNameCheck.printable(shard.name);
-            this.shard = shard;
+        /** The index of the id; negative until the slot has one. */
+        int position = -1;
+
+        long lastList;
+
+        Slot(String name) {
+            shownName = ShardNameCheck.printable(name);
         }
     }
 
-    /** One list of the host, with each name once and by ascending id. Immutable. */
+    /** One list of the host, with each name once and by ascending id. It does not change after it has been returned. */
     static final class Numbered {
-        private final Slot[] slots;
-        private final NamedShard[] shards;
+        private final int[] ids;
+        private final String[] names;
+        private final @Nullable NamedShard[] shards;
         private int size;
         private boolean hasNull;
 
-        private Numbered(int capacity) {
-            slots = new Slot[capacity];
-            shards = new NamedShard[capacity];
+        private Numbered(int[] ids, String[] names) {
+            this.ids = ids;
+            this.names = names;
+            this.shards = new NamedShard[ids.length];
         }
 
         int size() {
@@ -74,17 +79,26 @@ final class ShardNumbering {
             return hasNull;
         }
 
-        int id(int position) {
-            return slots[position].id;
+        /** Passes the shards to the receiver until it returns false. */
+        void forEach(Receiver receiver) {
+            for (int i = 0; i < ids.length; i++) {
+                NamedShard shard = shards[i];
+                if (shard != null && !receiver.accept(ids[i], names[i], shard)) {
+                    return;
+                }
+            }
         }
 
-        String name(int position) {
-            return slots[position].shownName;
+        private void put(int position, NamedShard shard) {
+            NamedShard earlier = shards[position];
+            shards[position] = earlier == null ? shard : earlier.repeatedBy(shard);
+            size += earlier == null ? 1 : 0;
         }
+    }
 
-        NamedShard shard(int position) {
-            return shards[position];
-        }
+    @FunctionalInterface
+    interface Receiver {
+        boolean accept(int id, String shownName, NamedShard shard);
     }
 
     /**
@@ -92,7 +106,7 @@ final class ShardNumbering {
      *
      * @throws Exception if the host throws, or returns null
      */
-    Numbered read(Callable<? extends @Nullable Collection<NamedShard>> host) throws Exception {
+    Numbered read(Callable<? extends Collection<NamedShard>> host) throws Exception {
         long listsBefore = lists;
         Collection<NamedShard> listed = host.call();
         if (listed == null) {
@@ -101,62 +115,70 @@ final class ShardNumbering {
         return number(listed.toArray(), listsBefore);
     }
 
-    /** @param listsBefore a name in a later list is kept, because calls overlap and this list may be older than that one */
     private synchronized Numbered number(@Nullable Object[] listed, long listsBefore) {
         long list = lists + 1;
         lists = list;
-        Numbered result = new Numbered(listed.length);
-        List<Slot> arrived = new ArrayList<>();
-        int unnamed = 0;
-        try {
-            for (Object element : listed) {
-                if (element instanceof NamedShard shard) {
-                    record(shard.name.isEmpty() ? unnamed++ : shard.name, shard, list, arrived);
-                } else {
-                    result.hasNull = true;
-                }
-            }
-            assignIds(arrived);
-        } catch (OutOfMemoryError e) { // A name that is only half registered would never be listed.
-            slots.clear();
-            ordered.clear();
-            throw e;
+        Numbered result = match(listed, list);
+        if (result.size == slots.size() && result.size == ids.length) {
+            return result;
         }
-        ordered.removeIf(slot -> slot.lastList <= listsBefore && slots.remove(slot.key, slot));
-        for (Slot slot : ordered) {
-            if (slot.lastList == list) {
-                result.slots[result.size] = slot;
-                result.shards[result.size++] = slot.shard;
+        // Calls overlap, so this list may be older than one that was numbered meanwhile. The names of that one stay.
+        slots.values().removeIf(slot -> slot.lastList <= listsBefore);
+        arrange();
+        return match(listed, list);
+    }
+
+    /** Returns the shards that have an id, and adds a slot for each new name. */
+    private Numbered match(@Nullable Object[] listed, long list) {
+        Numbered result = new Numbered(ids, names);
+        int unnamed = 0;
+        for (Object element : listed) {
+            if (!(element instanceof NamedShard shard)) {
+                result.hasNull = true;
+                continue;
+            }
+            Object key = shard.name.isEmpty() ? unnamed++ : shard.name;
+            Slot slot = slots.get(key);
+            if (slot == null) {
+                slot = new Slot(shard.name);
+                slots.put(key, slot);
+            }
+            slot.lastList = list;
+            if (slot.position >= 0) {
+                result.put(slot.position, shard);
             }
         }
         return result;
     }
 
-    private void record(Object key, NamedShard shard, long list, List<Slot> arrived) {
-        Slot slot = slots.get(key);
-        if (slot == null) {
-            slot = new Slot(key, shard);
-            slots.put(key, slot);
-            arrived.add(slot);
+    /** Gives the new slots their ids, in the order of their names, and all slots their positions. */
+    private void arrange() {
+        List<Slot> all = new ArrayList<>(slots.values());
+        all.stream()
+                .filter(slot -> slot.position < 0)
+                .sorted(Comparator.comparing(slot -> slot.shownName))
+                .forEachOrdered(slot -> slot.id = freeId());
+        all.sort(Comparator.comparingInt(slot -> slot.id));
+        int[] newIds = new int[all.size()];
+        String[] newNames = new String[all.size()];
+        for (int i = 0; i < newIds.length; i++) { // Nothing is allocated from here on, so a lack of memory leaves no wrong position.
+            Slot slot = all.get(i);
+            slot.position = i;
+            newIds[i] = slot.id;
+            newNames[i] = slot.shownName;
         }
-        slot.shard = slot.lastList == list ? slot.shard.repeatedBy(shard) : shard;
-        slot.lastList = list;
+        ids = newIds;
+        names = newNames;
     }
 
     /** Ids begin at 0 again after the highest one, and then skip those in use. */
-    private void assignIds(List<Slot> arrived) {
-        if (arrived.isEmpty()) {
-            return;
+    private int freeId() {
+        while (true) {
+            int id = nextId;
+            nextId = (id + 1) & Integer.MAX_VALUE;
+            if (Arrays.binarySearch(ids, id) < 0) {
+                return id;
+            }
         }
-        int[] used = ordered.stream().mapToInt(slot -> slot.id).toArray();
-        arrived.sort(Comparator.comparing(slot -> slot.shownName));
-        for (Slot slot : arrived) {
-            do {
-                slot.id = nextId;
-                nextId = (nextId + 1) & Integer.MAX_VALUE;
-            } while (Arrays.binarySearch(used, slot.id) >= 0);
-        }
-        ordered.addAll(arrived);
-        ordered.sort(Comparator.comparingInt(slot -> slot.id));
     }
 }

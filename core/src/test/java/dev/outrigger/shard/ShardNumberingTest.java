@@ -8,11 +8,10 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ShardNumberingTest {
@@ -24,9 +23,9 @@ class ShardNumberingTest {
     }
 
     private static List<String> describe(ShardNumbering.Numbered shards) {
-        return IntStream.range(0, shards.size())
-                .mapToObj(i -> shards.id(i) + " " + shards.name(i))
-                .toList();
+        List<String> lines = new ArrayList<>();
+        shards.forEach((id, name, shard) -> lines.add(id + " " + name));
+        return lines;
     }
 
     private List<String> number(String... names) throws Exception {
@@ -54,12 +53,10 @@ class ShardNumberingTest {
 
             ShardNumbering.Numbered shards = numbering.read(() -> listed);
 
-            Map<String, Integer> now = new HashMap<>();
-            IntStream.range(0, shards.size()).forEach(i -> now.put(shards.name(i), shards.id(i)));
+            Map<String, Integer> now = new LinkedHashMap<>();
+            shards.forEach((id, name, shard) -> now.put(name, id) == null);
             assertThat(now).hasSameSizeAs(listed);
-            assertThat(IntStream.range(0, shards.size()).map(shards::id))
-                    .isSorted()
-                    .doesNotHaveDuplicates();
+            assertThat(List.copyOf(now.values())).isSorted().doesNotHaveDuplicates();
             before.forEach((name, id) -> assertThat(now.getOrDefault(name, id)).isEqualTo(id));
             before = now;
         }
