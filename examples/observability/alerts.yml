@@ -32,10 +32,7 @@ groups:
 
       - alert: DataNodeNotReady
         # The range bridges the gaps of a node that crashes again and again. Kubernetes waits up to five minutes before a restart.
-        # A recovery is an excuse, unless the process keeps restarting, which resets its counters.
-        expr: >-
-          last_over_time(outrigger_ready[7m]) == 0
-          unless (outrigger_waits_for_recovery == 1 unless on (job, instance) resets(outrigger_http_requests_total[2h]) > 2)
+        expr: last_over_time(outrigger_ready[7m]) == 0 unless outrigger_waits_for_recovery == 1
         for: 15m
         labels:
           severity: critical
@@ -68,19 +65,26 @@ groups:
           description: 'GET /api/v1/status on any node says which members and shards are affected. First start the members that are down.'
           runbook: docs/troubleshooting.md#shardsunavailable
 
+      # The nodes that were recovering a quarter of an hour ago, and have restarted since. A restart resets the counters.
+      - record: instance:outrigger_restarted_in_recovery:15m
+        expr: max_over_time(outrigger_shards_recovering[7m] offset 15m) > 0 and on (job, instance) resets(outrigger_http_requests_total[15m]) > 0
+
       - alert: ShardRecoveryStalled
-        expr: outrigger_shard_recovery_stalled_seconds >= 15 * 60
+        # A process cannot see that its predecessors have died in the same recovery. The second part looks for three such restarts, well apart.
+        expr: >-
+          outrigger_shard_recovery_stalled_seconds >= 15 * 60
+          or max_over_time(outrigger_shards_recovering[7m]) > 0 and count_over_time(instance:outrigger_restarted_in_recovery:15m[6h:15m]) > 2
         labels:
           severity: critical
         annotations:
           summary: 'The recovery of a shard on {{ $labels.instance }} has stalled'
-          description: 'It has made no progress for 15 minutes. GET /?verbose on this node names the shard.'
+          description: 'It has made no progress for 15 minutes, or the node keeps restarting. GET /?verbose on this node names the shard.'
           runbook: docs/troubleshooting.md#shardrecoverystalled
 
       - alert: RedundancyLost
         # A host whose shards have a single replica on purpose says so with singleNode(true).
-        # While a node recovers, the others cannot be spared, but waiting is all that helps.
-        expr: outrigger_restart_safe == 0 unless on (job) outrigger_shards_recovering > 0
+        # During a long recovery of one node, the others cannot be spared, but waiting is all that helps.
+        expr: outrigger_restart_safe == 0 unless on (job) min_over_time(outrigger_shards_recovering[10m]) > 0
         for: 30m
         labels:
           severity: warning

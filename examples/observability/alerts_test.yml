@@ -638,6 +638,7 @@ tests:
               description: '/health/quick has answered 503 for 5 minutes, so load balancers avoid this node. GET /?verbose on it says why.'
               runbook: 'docs/troubleshooting.md#datanoderefusestraffic'
   # A recovery that advances for two hours raises nothing: not on the unready node, on the one that refuses traffic, or on the one that waits for them.
+  # An operator restarts the first one three times at the beginning.
   - interval: 1m
     input_series:
       - series: 'outrigger_ready{job="db", instance="n1:8080"}'
@@ -645,7 +646,7 @@ tests:
       - series: 'outrigger_waits_for_recovery{job="db", instance="n1:8080"}'
         values: '1x120'
       - series: 'outrigger_http_requests_total{job="db", instance="n1:8080", route="/metrics"}'
-        values: '500 0+1x119'
+        values: '500 2 1 2 1 2 1+1x114'
       - series: 'outrigger_shards{job="db", instance="n1:8080", status="unavailable"}'
         values: '3x120'
       - series: 'outrigger_shards_recovering{job="db", instance="n1:8080"}'
@@ -664,7 +665,7 @@ tests:
       - expr: last_over_time(ALERTS{alertname!="DataNodeMissing"}[2h])
         eval_time: 2h
         exp_samples: []
-  # A recovery hides no other fault: an unavailable shard beside it, a stall, or a process that crashes every ten minutes.
+  # A recovery hides no other fault: an unavailable shard beside it, or a stall.
   - interval: 1m
     input_series:
       - series: 'outrigger_shards{job="db", instance="n1:8080", status="unavailable"}'
@@ -673,12 +674,6 @@ tests:
         values: '1x60'
       - series: 'outrigger_shard_recovery_stalled_seconds{job="db", instance="n1:8080"}'
         values: '0+60x60'
-      - series: 'outrigger_ready{job="db", instance="n2:8080"}'
-        values: '0x60'
-      - series: 'outrigger_waits_for_recovery{job="db", instance="n2:8080"}'
-        values: '1x60'
-      - series: 'outrigger_http_requests_total{job="db", instance="n2:8080", route="/metrics"}'
-        values: '1+1x9 1+1x9 1+1x9 1+1x9 1+1x9 1+1x9'
     alert_rule_test:
       - eval_time: 6m
         alertname: ShardsUnavailable
@@ -696,13 +691,37 @@ tests:
           - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'critical'}
             exp_annotations:
               summary: 'The recovery of a shard on n1:8080 has stalled'
-              description: 'It has made no progress for 15 minutes. GET /?verbose on this node names the shard.'
+              description: 'It has made no progress for 15 minutes, or the node keeps restarting. GET /?verbose on this node names the shard.'
               runbook: 'docs/troubleshooting.md#shardrecoverystalled'
-      - eval_time: 46m
-        alertname: DataNodeNotReady
-        exp_alerts:
-          - exp_labels: {job: 'db', instance: 'n2:8080', severity: 'critical'}
-            exp_annotations:
-              summary: 'n2:8080 runs, but is not ready'
-              description: 'It has not been ready for 15 minutes. GET /ready?verbose on this node says why, and what to do.'
-              runbook: 'docs/troubleshooting.md#datanodenotready'
+  # The process of n1 dies in its recovery every ten minutes, and that of n2 every hour.
+  - interval: 5m
+    input_series:
+      - series: 'outrigger_shards_recovering{job="db", instance="n1:8080"}'
+        values: '1x14'
+      - series: 'outrigger_http_requests_total{job="db", instance="n1:8080", route="/metrics"}'
+        values: '1 2 1 2 1 2 1 2 1 2 1 2 1 2 1'
+      - series: 'outrigger_shards_recovering{job="db", instance="n2:8080"}'
+        values: '1x47'
+      - series: 'outrigger_http_requests_total{job="db", instance="n2:8080", route="/metrics"}'
+        values: '1+1x11 1+1x11 1+1x11 1+1x11'
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="ShardRecoveryStalled"})
+        eval_time: 1h
+        exp_samples:
+          - {labels: '{instance="n1:8080"}', value: 1}
+      - expr: count by (instance) (ALERTS{alertname="ShardRecoveryStalled"})
+        eval_time: 3h30m
+        exp_samples:
+          - {labels: '{instance="n2:8080"}', value: 1}
+  # Brief recoveries elsewhere do not hide a lack of replicas.
+  - interval: 5m
+    input_series:
+      - series: 'outrigger_restart_safe{job="db", instance="n1:8080"}'
+        values: '0x8'
+      - series: 'outrigger_shards_recovering{job="db", instance="n2:8080"}'
+        values: '0 1 0 0 0 1 0 0 0'
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="RedundancyLost", alertstate="firing"})
+        eval_time: 31m
+        exp_samples:
+          - {labels: '{instance="n1:8080"}', value: 1}

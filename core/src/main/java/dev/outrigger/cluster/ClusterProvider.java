@@ -15,7 +15,7 @@ import java.util.Set;
  * If the cluster may be slow (a read through a leader that is not available), the host
  * should return what it knows locally.
  *
- * <p>If the node has shards too, an id must stand for the same shard on all members.
+ * <p>If the node has numbered shards, an id must stand for the same shard on all members.
  */
 @FunctionalInterface
 public interface ClusterProvider {

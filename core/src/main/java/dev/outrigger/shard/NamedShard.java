@@ -40,7 +40,10 @@ public final class NamedShard {
                 Objects.requireNonNullElse(name, ""), ShardStatus.HEALTHY, Leadership.LOCAL, ShardFacts.NONE);
     }
 
-    /** Sets the status, without a reason. Default: {@link ShardStatus#HEALTHY}. Null counts as degraded. */
+    /**
+     * Sets the status, without a reason. Default: {@link ShardStatus#HEALTHY}. Null counts as degraded. If all shards
+     * have null, the provider counts as failed.
+     */
     public NamedShard status(ShardStatus status) {
         return status(status, "");
     }

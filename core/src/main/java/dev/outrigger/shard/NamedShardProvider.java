@@ -40,12 +40,13 @@ final class NamedShardProvider implements ShardProvider {
     public void visitReplicas(ReplicaVisitor visitor) throws Exception {
         ShardNumbering.Numbered shards = numbering.read(host);
         NamedShardListener listener = begin(visitor);
+        if (shards.hasNull() && !visitor.shard(-1, 0)) { // It has no replica, so the report counts as incomplete.
+            return;
+        }
         shards.forEach((id, name, shard) -> {
             listener.nextShard(shard.facts);
             boolean more = visitor.shard(id, name, shard.facts.minInSync());
-            boolean serves = shard.effectiveStatus() != ShardStatus.UNAVAILABLE;
-            visitor.replica(
-                    ReplicaLocation.LOCAL, ReplicaRole.NON_VOTER, serves ? ReplicaState.IN_SYNC : ReplicaState.OFFLINE);
+            visitor.replica(ReplicaLocation.LOCAL, ReplicaRole.NON_VOTER, localState(shard));
             visitRemoteReplicas(shard.facts, visitor);
             return more;
         });
@@ -55,6 +56,13 @@ final class NamedShardProvider implements ShardProvider {
         NamedShardListener listener = visitor instanceof NamedShardListener own ? own : new NamedShardListener() {};
         listener.beginNamedShards();
         return listener;
+    }
+
+    private static ReplicaState localState(NamedShard shard) {
+        if (shard.facts.isRecovering()) {
+            return ReplicaState.BEHIND;
+        }
+        return shard.effectiveStatus() == ShardStatus.UNAVAILABLE ? ReplicaState.OFFLINE : ReplicaState.IN_SYNC;
     }
 
     private static void visitRemoteReplicas(ShardFacts facts, ReplicaVisitor visitor) {

@@ -161,7 +161,9 @@ final class ShardNumbering {
         all.sort(Comparator.comparingInt(slot -> slot.id));
         int[] newIds = new int[all.size()];
         String[] newNames = new String[all.size()];
-        for (int i = 0; i < newIds.length; i++) { // Nothing is allocated from here on, so a lack of memory leaves no wrong position.
+        for (int i = 0;
+                i < newIds.length;
+                i++) { // Nothing is allocated from here on, so a lack of memory leaves no wrong position.
             Slot slot = all.get(i);
             slot.position = i;
             newIds[i] = slot.id;

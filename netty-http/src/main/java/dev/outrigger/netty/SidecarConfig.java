@@ -226,7 +226,8 @@ final class SidecarConfig {
         try {
             return provider.getClass().getMethod(method, parameters).getDeclaringClass() == ClusterProvider.class;
         } catch (NoSuchMethodException | LinkageError | SecurityException unknown) {
-            // Reflection fails if another method of the provider names a class that is absent. Such a provider still works.
+            // Reflection fails if another method of the provider names a class that is absent. Such a provider still
+            // works.
             return false;
         }
     }

@@ -14,6 +14,7 @@ import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +84,15 @@ class NamedShardsInClusterTest {
                             "\"offline\":[2],\"below_min_in_sync\":[1],\"single_replica\":[]",
                             "\"recovered_percent\":75.0")
                     .contains("\"in_sync\":2,\"behind\":0,\"offline\":0,\"partial\":true");
+        }
+    }
+
+    @Test
+    void neitherANullInTheListNorTheRecoveryOfAnOnlyCopyIsSafe() throws InterruptedException {
+        ShardProvider shards =
+                ShardProvider.named(() -> Arrays.asList(NamedShard.of("a").recovering(1, 2), null));
+        try (OpsSidecar sidecar = start(node().shards(shards))) {
+            assertThat(get(sidecar, SAFETY).body()).contains("\"single_replica\":[0]", "replicas_unknown");
         }
     }
 

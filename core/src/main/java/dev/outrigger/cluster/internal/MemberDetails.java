@@ -42,7 +42,7 @@ public record MemberDetails(
         problems = List.copyOf(problems);
     }
 
-    /** @param impaired the open shards that are not healthy, or have no leader */
+    /** How many named shards are open on a member, and how many of those are not healthy or have no leader. */
     public record NamedCounts(int open, int impaired) {}
 
     void write(JsonWriter json) {

@@ -177,7 +177,7 @@ public record HealthReport(
 
     /**
      * Tells whether a load balancer should send traffic to this node rather than to another. Unlike {@link #isReady()},
-     * this does not depend on checks that can fail on all nodes at once, and by default depends on one shard only, the
+     * this does not depend on checks that can fail on all nodes at once. Of numbered shards it depends by default on one only, the
      * {@linkplain HealthMonitorBuilder#quickShard quick shard}.
      */
     public boolean takesTraffic() {
@@ -188,7 +188,9 @@ public record HealthReport(
     public boolean waitsForRecovery() {
         List<String> all = new ArrayList<>(reasons());
         all.addAll(trafficReasons());
-        return shards.isOnlyRecovering() && !all.isEmpty() && all.stream().allMatch("shards"::equals);
+        return shards.areAllUnavailableRecovering()
+                && !all.isEmpty()
+                && all.stream().allMatch("shards"::equals);
     }
 
     /** Returns what {@link #takesTraffic()} would return if the node were not draining. */

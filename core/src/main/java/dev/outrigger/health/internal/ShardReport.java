@@ -49,8 +49,13 @@ public record ShardReport(
         return counts.filter(known -> known.active() == 0 && known.total() > 0).isPresent();
     }
 
-    /** Tells whether shards are recovering, and no other shard is unavailable. */
+    /** Tells whether shards are recovering, and all others are healthy and have a leader. */
     public boolean isOnlyRecovering() {
+        return recovery.shards() > 0 && atFault.first().isEmpty();
+    }
+
+    /** Tells whether shards are recovering, and no other shard is unavailable. */
+    boolean areAllUnavailableRecovering() {
         return recovery.shards() > 0 && counts.isPresent() && counts.get().unavailable() == recovery.shards();
     }
 

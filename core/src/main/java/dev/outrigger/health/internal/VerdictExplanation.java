@@ -150,7 +150,8 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     }
 
     private static VerdictExplanation ofShards(String message, BuiltInProblem cause, ShardReport shards) {
-        String action = shards.singleNode() ? cause.singleNodeAction() : cause.action();
+        // The advice for clusters is about quorums, of which named shards tell nothing.
+        String action = shards.singleNode() || shards.named() ? cause.singleNodeAction() : cause.action();
         return new VerdictExplanation(message, Optional.of(action), Optional.empty());
     }
 
@@ -163,11 +164,14 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         if (shards.expired() || (shards.fault().isPresent() && counts.allHealthy())) {
             return BuiltInProblem.SHARD_PROVIDER;
         }
-        if (shards.isOnlyRecovering()) {
-            return shards.recovery().isStalled() ? BuiltInProblem.RECOVERY_STALLED : BuiltInProblem.SHARDS_RECOVERING;
-        }
-        if (counts.unavailable() > 0) {
+        if (counts.unavailable() > shards.recovery().shards()) {
             return BuiltInProblem.SHARDS_UNAVAILABLE;
+        }
+        if (shards.recovery().isStalled()) {
+            return BuiltInProblem.RECOVERY_STALLED;
+        }
+        if (shards.isOnlyRecovering()) {
+            return BuiltInProblem.SHARDS_RECOVERING;
         }
         return counts.allHealthy() ? BuiltInProblem.SHARDS : BuiltInProblem.SHARDS_DEGRADED;
     }

@@ -201,6 +201,11 @@ public record RestartSafety(
         return isSafeToLeave() && singleReplica.isEmpty();
     }
 
+    /** Tells whether the node may stop now, provided that another member is ready for its movable shards. */
+    boolean isSafeIfShardsMove() {
+        return List.of(BuiltInProblem.NO_READY_MEMBER).containsAll(reasons());
+    }
+
     /** Tells whether the node may leave permanently. A single replica is no risk, since the node hands it over. */
     public boolean isSafeToLeave() {
         return !incomplete

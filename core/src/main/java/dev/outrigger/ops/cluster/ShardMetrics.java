@@ -49,7 +49,7 @@ public final class ShardMetrics {
         this.nanoTime = nanoTime;
     }
 
-    /** @param safe whether a restart is safe if the movable shards can move */
+    /** Whether a restart is safe, provided that the movable shards can move. */
     private record Safety(boolean safe, boolean hasMovable, boolean hasRemoteReplica, long nanos) {}
 
     /** Returns what must take part in the polls of the shards. */
@@ -64,9 +64,7 @@ public final class ShardMetrics {
      */
     public void update() throws Exception {
         RestartSafety current = calls.call(shardSafety);
-        boolean safe = (onlyMember.getAsBoolean() ? current.forOnlyMember() : current)
-                .withReadyMember()
-                .isSafe();
+        boolean safe = (onlyMember.getAsBoolean() ? current.forOnlyMember() : current).isSafeIfShardsMove();
         safety = new Safety(safe, !current.noReadyMember().isEmpty(), current.hasRemoteReplica(), nanoTime.getAsLong());
     }
 

@@ -191,6 +191,11 @@ class NamedShardsTest {
                 .isEqualTo(
                         "1 of 2 here unavailable, 1 of 2 here recovering. Shard b is unavailable. Shard a (50%) is recovering.");
 
+        assertThat(NodeHealthSummary.of(poll(A.recovering(1, 2), B.status(DEGRADED)))
+                        .message())
+                .isEqualTo("Not all shards are healthy");
+        assertThat(explanation().action()).hasValue("Search the log for shard errors.");
+
         client = client(builder -> builder.gate(ReadinessGate.closed("migration", "waits")));
         assertThat(poll(A.recovering(1, 2)).waitsForRecovery()).isFalse();
     }
