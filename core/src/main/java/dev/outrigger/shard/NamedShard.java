@@ -82,8 +82,9 @@ public final class NamedShard {
 
     /**
      * Says that another node takes the shard over when this node stops, without losing data. A restart is then safe for
-     * the shard if another member of the cluster is up, answers and is ready, whatever its {@link #replicas}. If the
-     * host reports no cluster, nobody knows that. A restart is then never called safe, but no alert fires for it.
+     * the shard if another member of the cluster is up, answers and is ready. If the host reports no cluster, nobody
+     * knows that. A restart is then never called safe, but no alert fires for it. If the shard also has
+     * {@link #replicas}, they must allow the restart too.
      */
     public NamedShard movable() {
         return new NamedShard(name, status, leadership, facts.asMovable());
@@ -95,7 +96,7 @@ public final class NamedShard {
      * in sync unless the shard is unavailable.
      *
      * @param remoteInSync how many replicas on other nodes have all acknowledged writes
-     * @param minInSync the smallest number of in-sync replicas with which the shard accepts writes
+     * @param minInSync the smallest number of in-sync replicas with which the shard accepts writes, including the leader
      */
     public NamedShard replicas(int remoteInSync, int minInSync) {
         return new NamedShard(name, status, leadership, facts.withReplicas(remoteInSync, minInSync));

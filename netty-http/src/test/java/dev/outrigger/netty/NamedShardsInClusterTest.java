@@ -128,6 +128,18 @@ class NamedShardsInClusterTest {
     }
 
     @Test
+    void aMovableShardWithReplicasNeedsThemToo() throws InterruptedException {
+        try (OpsSidecar peer = start(node().cluster(new FakeCluster()))) {
+            cluster.others(member(peer));
+            try (OpsSidecar sidecar = start(
+                    node(MOVABLE.replicas(0, 1), NamedShard.of("x").movable()).cluster(cluster))) {
+                awaitText(sidecar, SAFETY, "\"offline\":[0]", "\"shard_names\":{\"0\":\"cart-7\"}");
+                awaitText(sidecar, "/metrics", "\noutrigger_restart_safe 0\n");
+            }
+        }
+    }
+
+    @Test
     void noLocalIdIsToldToOrComparedWithThoseOfAMemberWithNumberedShards() throws InterruptedException {
         ShardProvider numbered = ShardProvider.of(30, () -> List.of(ShardState.unreplicated(0, ShardStatus.HEALTHY)));
         NamedShard follower = NamedShard.of("a").leadership(Leadership.REMOTE).movable();

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * What would be at risk if this node stopped now. Immutable.
@@ -29,7 +30,7 @@ import java.util.function.BooleanSupplier;
  * @param belowMinInSync shards with an in-sync replica on this node, but with fewer in-sync replicas elsewhere than
  *     they require: writes would be refused
  * @param singleReplica shards whose only replica runs on this node: they would be unavailable until this node is back
- * @param noReadyMember movable shards, unless another member is known to be ready for them. They have no other risk
+ * @param noReadyMember movable shards, unless another member is known to be ready for them
  * @param membersNotReady the other members that this node must wait for, whatever its shards allow
  * @param names the names of these shards by id, as far as they have names
  * @param recoveredPercent the percentage of in-sync replicas among all replicas on this node, rounded down to one
@@ -136,8 +137,11 @@ public record RestartSafety(
 
     /** Returns the result for a node whose movable shards another member can take over. */
     RestartSafety withReadyMember() {
-        Map<Integer, String> others = new TreeMap<>(names);
-        noReadyMember.forEach(others::remove);
+        Map<Integer, String> others = new TreeMap<>();
+        Stream.of(quorumLoss, offline, belowMinInSync, singleReplica)
+                .flatMap(List::stream)
+                .filter(names::containsKey)
+                .forEach(id -> others.put(id, names.get(id)));
         return new RestartSafety(
                 quorumLoss,
                 offline,

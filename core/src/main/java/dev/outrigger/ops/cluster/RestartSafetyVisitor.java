@@ -172,12 +172,11 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
         if (!hasShard) {
             return;
         }
+        addIf(movable, noReadyMember);
         if (replicas == 0) {
             markIncomplete(describe() + ", which has no replica");
-        } else if (movable) {
-            addIf(true, noReadyMember);
         } else if (replicas == 1) {
-            addIf(runsLocally, singleReplica);
+            addIf(runsLocally && !movable, singleReplica);
         } else {
             addIf(votesLocally && remoteRunningVoters < voters / 2 + 1, quorumLoss);
             addIf(runsLocally && remoteInSync == 0, offline);
