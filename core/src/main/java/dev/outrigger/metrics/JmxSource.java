@@ -50,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  * scrape, only its own metrics are missing, and the error is counted. The MBean is not asked again until it has
  * answered. While eight MBeans with the same domain, type and class hang, the other MBeans of that group are skipped.
  *
+ * <p>A dynamic MBean, such as those of Kafka, is first asked which attributes it has, so that it is not asked for one that
+ * is gone. That does not apply to model MBeans, or to those that declare their attributes as fixed.
+ *
  * <p>A new attribute of an MBean appears within four scrapes. A new MBean can take equally long if another MBean, which
  * this source does not read, was removed since the previous scrape.
  */

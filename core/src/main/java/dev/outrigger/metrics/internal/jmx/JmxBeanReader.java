@@ -8,13 +8,12 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.Attribute;
 import javax.management.AttributeNotFoundException;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
-import javax.management.JMX;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanServer;
@@ -30,15 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JmxBeanReader {
 
-    /** How often the list of attributes is read again. Some hosts add attributes to an MBean that is already registered. */
-    static final int SCRAPES_UNTIL_REFRESH = 4;
-
-    /** The interval for an MBean that declares its attributes as fixed. They change only if another MBean of the same name replaces it. */
-    static final int SCRAPES_UNTIL_REFRESH_OF_FIXED = 64;
-
     private final ObjectName name;
     private final BeanMetricNames names;
     private final JmxSelection selection;
+    private final DeclaredAttributes declared;
     private volatile Kind kind;
 
     /** The attributes that may hold numbers. */
@@ -53,12 +47,11 @@ public final class JmxBeanReader {
     /** Whether the MBean returns attributes that it does not declare. */
     private volatile boolean returnsOthers;
 
-    private final AtomicInteger scrapesLeft = new AtomicInteger();
-
     public JmxBeanReader(ObjectName name, JmxSelection selection) {
         this.selection = selection;
         this.name = name;
         this.names = new BeanMetricNames(name);
+        this.declared = new DeclaredAttributes(name);
         this.kind = new Kind(name.getDomain(), name.getKeyProperty("type"), null);
     }
 
@@ -105,9 +98,7 @@ public final class JmxBeanReader {
         }
         List<String> requested = names.withoutDomain(filter.names());
         return !requested.isEmpty()
-                && (returnsOthers
-                        || BeanMetricNames.mayGive(attributes, requested)
-                        || scrapesLeft.getAndDecrement() <= 0);
+                && (returnsOthers || BeanMetricNames.mayGive(attributes, requested) || declared.isRefreshDue());
     }
 
     /** Returns the result for an MBean that gave no numbers at all. */
@@ -120,7 +111,7 @@ public final class JmxBeanReader {
         try {
             return readAttributes(server);
         } catch (InstanceNotFoundException e) {
-            scrapesLeft.set(0);
+            declared.expire();
             return new Numbers(name, List.of(), List.of()); // It was unregistered a moment ago.
         } catch (Throwable e) { // An MBean can run any code. Its errors must not affect other MBeans.
             return failed(e);
@@ -128,9 +119,10 @@ public final class JmxBeanReader {
     }
 
     private Numbers readAttributes(MBeanServer server) throws JMException {
-        boolean refreshed = scrapesLeft.getAndDecrement() <= 0;
+        Optional<MBeanInfo> info = declared.ifOutdated(server);
+        boolean refreshed = info.isPresent();
         if (refreshed) {
-            refresh(server);
+            refresh(server, info.get());
         }
         List<Attribute> values = new ArrayList<>(attributes.length);
         Throwable fault = readTogether(server, values);
@@ -147,7 +139,7 @@ public final class JmxBeanReader {
             } catch (JMException | RuntimeException e) {
                 List<String> others = new ArrayList<>(Arrays.asList(together));
                 if (others.remove(attribute) && e instanceof AttributeNotFoundException && !refreshed) {
-                    scrapesLeft.set(0); // The MBean's attributes have changed.
+                    declared.expire(); // The MBean's attributes have changed.
                     return readAttributes(server);
                 }
                 together = others.toArray(new String[0]);
@@ -179,8 +171,7 @@ public final class JmxBeanReader {
                 || (failure instanceof ReflectionException && failure.getCause() instanceof NoSuchMethodException);
     }
 
-    private void refresh(MBeanServer server) throws JMException {
-        MBeanInfo info = server.getMBeanInfo(name);
+    private void refresh(MBeanServer server, MBeanInfo info) throws InstanceNotFoundException {
         kind = new Kind(kind.domain, kind.type, info.getClassName());
         ClassLoader loader = classLoader(server);
         Set<String> numeric = new LinkedHashSet<>();
@@ -192,8 +183,7 @@ public final class JmxBeanReader {
         attributes = numeric.toArray(new String[0]);
         together = attributes;
         wanted = selection.excludesAttributesOf(name) ? numeric : Set.of();
-        boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
-        scrapesLeft.set((fixed ? SCRAPES_UNTIL_REFRESH_OF_FIXED : SCRAPES_UNTIL_REFRESH) - 1);
+        declared.refreshed(info);
     }
 
     /** Returns a loader for attribute types. It only serves to skip those without numbers, and any loader knows the most common ones, the JDK's. */

@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.management.Attribute;
@@ -32,7 +32,7 @@ final class RuleAttributes {
     private final List<Leaf.Key> keys;
     private final Predicate<String> listed;
     private final Predicate<Slot> uselessByType;
-    private final AtomicInteger scrapesLeft = new AtomicInteger();
+    private final DeclaredAttributes declared;
     private volatile Kind kind;
 
     private Map<String, Slot> slots = Map.of();
@@ -79,6 +79,7 @@ final class RuleAttributes {
     RuleAttributes(ObjectName bean, Predicate<String> listed, Predicate<Slot> uselessByType) {
         this.bean = bean;
         this.keys = keysOf(bean);
+        this.declared = new DeclaredAttributes(bean);
         this.listed = listed;
         this.uselessByType = uselessByType;
         // Each call looks up its kind. Without interned strings, these lookups take a tenth of the time of a scrape.
@@ -97,7 +98,7 @@ final class RuleAttributes {
 
     /** Counts a scrape, and returns whether it is time to look for new attributes. For any thread. */
     boolean isRefreshDue() {
-        return scrapesLeft.getAndDecrement() <= 0;
+        return declared.isRefreshDue();
     }
 
     Leaf leaf(String attribute, @Nullable String description) {
@@ -120,17 +121,15 @@ final class RuleAttributes {
 
     /** Returns the values in the order of the MBean. An attribute whose getter throws is left out in silence. */
     List<Value> read(MBeanServer server) throws JMException {
-        boolean refreshed = isRefreshDue();
-        if (refreshed) {
-            refresh(server);
-        }
+        Optional<MBeanInfo> info = declared.ifOutdated(server);
+        info.ifPresent(this::refresh);
         if (scrapesUntilRetry-- <= 0) {
-            scrapesUntilRetry = JmxBeanReader.SCRAPES_UNTIL_REFRESH_OF_FIXED - 1;
+            scrapesUntilRetry = DeclaredAttributes.SCRAPES_UNTIL_REFRESH_OF_FIXED - 1;
             slots.values().stream().filter(slot -> slot.use == Use.PAUSED).forEach(this::resume);
         }
         List<Value> values = ask(server);
-        if (asked.length - values.size() > missing && !refreshed) { // The MBean's attributes may have changed.
-            refresh(server);
+        if (asked.length - values.size() > missing && info.isEmpty()) { // The MBean's attributes may have changed.
+            refresh(declared.describe(server));
             values = stale ? ask(server) : values;
         }
         missing = asked.length - values.size();
@@ -150,10 +149,8 @@ final class RuleAttributes {
         stale = true;
     }
 
-    private void refresh(MBeanServer server) throws JMException {
-        MBeanInfo info = server.getMBeanInfo(bean);
+    private void refresh(MBeanInfo info) {
         kind = new Kind(kind.domain(), kind.type(), info.getClassName());
-        boolean fixed = "true".equals(info.getDescriptor().getFieldValue(JMX.IMMUTABLE_INFO_FIELD));
         boolean typed = info.getDescriptor().getFieldValue(JMX.INTERFACE_CLASS_NAME_FIELD) != null;
         Map<String, Slot> now = new LinkedHashMap<>();
         for (MBeanAttributeInfo attribute : info.getAttributes()) {
@@ -163,8 +160,7 @@ final class RuleAttributes {
         }
         stale |= !now.equals(slots);
         slots = now.size() > 1 ? now : Map.copyOf(now); // A small map, for the many MBeans that have one value.
-        scrapesLeft.set(
-                (fixed ? JmxBeanReader.SCRAPES_UNTIL_REFRESH_OF_FIXED : JmxBeanReader.SCRAPES_UNTIL_REFRESH) - 1);
+        declared.refreshed(info);
     }
 
     private Slot slot(MBeanAttributeInfo attribute, @Nullable String certainType) {
@@ -200,7 +196,7 @@ final class RuleAttributes {
         try {
             return values(server.getAttributes(bean, askedNames.clone()));
         } catch (InstanceNotFoundException e) {
-            scrapesLeft.set(0);
+            declared.expire();
             throw e;
         } catch (JMException | RuntimeException e) {
             return askOneByOne(server);
