@@ -124,7 +124,7 @@ public final class FailureWarmUp {
         return new ShardReport(
                 Optional.of(counts),
                 false,
-                new ShardsAtFault(List.of(NAME), NAME),
+                new ShardsAtFault(List.of(NAME), NAME, 0),
                 ShardRecovery.NONE,
                 false,
                 false,

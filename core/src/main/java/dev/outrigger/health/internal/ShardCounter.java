@@ -24,6 +24,7 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
     private int degraded;
     private int unavailable;
     private int leaderless;
+    private int onlyLeaderless;
     private @Nullable ShardStatus quickStatus;
     private String quickAtFault = "";
     private final RecoveryTracker recoveries;
@@ -98,7 +99,7 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
     }
 
     private ShardsAtFault shardsAtFault(String quick) {
-        return atFault.isEmpty() ? ShardsAtFault.NONE : new ShardsAtFault(List.copyOf(atFault), quick);
+        return atFault.isEmpty() ? ShardsAtFault.NONE : new ShardsAtFault(List.copyOf(atFault), quick, onlyLeaderless);
     }
 
     private static ShardCounter begin(int quickId, IsolatedObserver[] observers, RecoveryTracker recoveries) {
@@ -188,6 +189,7 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
         }
         if (leadership == Leadership.NONE) {
             leaderless++;
+            onlyLeaderless += status == ShardStatus.HEALTHY ? 1 : 0;
         }
     }
 

@@ -26,6 +26,7 @@ record ShardPollResult(
                 && counts.leaderless() == other.counts.leaderless()
                 && atFault.first().equals(other.atFault.first())
                 && atFault.quick().equals(other.atFault.quick())
+                && atFault.onlyLeaderless() == other.atFault.onlyLeaderless()
                 && named == other.named
                 && recovery.shards() == 0
                 && other.recovery.shards() == 0

@@ -8,9 +8,10 @@ import java.util.List;
  *
  * @param first the first unavailable shards; without any, the first degraded ones; and otherwise the first ones without a leader
  * @param quick the shard that decides {@code /health/quick} if it is unavailable; else empty
+ * @param onlyLeaderless how many shards are healthy, but have no leader
  */
-public record ShardsAtFault(List<String> first, String quick) {
+public record ShardsAtFault(List<String> first, String quick, int onlyLeaderless) {
 
     static final int MAX_NAMED = 3;
-    static final ShardsAtFault NONE = new ShardsAtFault(List.of(), "");
+    static final ShardsAtFault NONE = new ShardsAtFault(List.of(), "", 0);
 }

@@ -36,11 +36,15 @@ final class HealthOpenApi {
         Operation health = Operation.of(HEALTH_TAG)
                 .query("shards", JsonSchema.enumOf("false"), "Omits the list of shards.")
                 .query("shard_status", JsonSchema.enumOf(ShardStatus.values()), "Lists only shards with this status.")
+                .query(
+                        "shard_condition",
+                        JsonSchema.enumOf(ShardCondition.values()),
+                        "Lists only shards in this condition. Each shard is in exactly one.")
                 .query("limit", JsonSchema.integer(0, Integer.MAX_VALUE), "The maximum number of shards.")
                 .query("after", JsonSchema.integer(-1, Integer.MAX_VALUE), "Lists only shards with a higher id.");
         Operation withResponses = withReport(
                 withReport(health, OK, "The process is live.", HealthJson.healthSchema())
-                        .error(400, "shard_status, limit or after is invalid."),
+                        .error(400, "shard_status, shard_condition, limit or after is invalid."),
                 UNAVAILABLE,
                 "A critical liveness check failed and no backup or restore excuses it, or the checks have not run for a minute.",
                 HealthJson.healthSchema());

@@ -237,6 +237,7 @@ public final class HealthRoutes {
                 Problem.class,
                 Query.class,
                 RouteTable.class,
+                ShardCondition.class,
                 ShardListCache.class,
                 ShardListJson.class,
                 ShardListResponse.class,

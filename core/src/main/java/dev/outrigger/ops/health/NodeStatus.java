@@ -89,6 +89,8 @@ public final class NodeStatus {
                 NodeHealthSummary.class,
                 OverallStatus.class,
                 PreviousRun.class,
+                ShardCondition.class,
+                ShardCountsJson.class,
                 StatusProblems.class));
     }
 

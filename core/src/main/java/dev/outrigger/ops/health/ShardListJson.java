@@ -44,6 +44,7 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     static final int MAX_ENTRY_BYTES = 384 + 2 * 3 * ShardNameCheck.MAX_LENGTH;
 
     private static final ShardStatus[] STATUSES = ShardStatus.values();
+    private static final ShardCondition[] CONDITIONS = ShardCondition.values();
     private static final byte[] ID = ascii("{\"id\":");
     private static final byte[] NAME = ascii(",\"name\":\"");
     private static final byte[][] STATUS = statusFields();
@@ -59,7 +60,7 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     private int[] ids = new int[32];
     private int[] ends = new int[32];
     private short[] reasonLengths = new short[32];
-    private byte[] statuses = new byte[32];
+    private byte[] conditions = new byte[32];
     private int count;
     private boolean truncated;
 
@@ -126,7 +127,9 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         bytes[length++] = '}';
         ids[count] = id;
         ends[count] = length;
-        statuses[count] = (byte) status.ordinal();
+        boolean recovering = facts != null && facts.isRecovering();
+        conditions[count] = (byte) ShardCondition.of(status, recovering, leadership == Leadership.NONE)
+                .ordinal();
         count++;
         return true;
     }
@@ -159,8 +162,8 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         return ids[position];
     }
 
-    ShardStatus status(int position) {
-        return STATUSES[statuses[position]];
+    ShardCondition condition(int position) {
+        return CONDITIONS[conditions[position]];
     }
 
     /** Returns the offset at which the entry of a shard starts, after its comma. */
@@ -198,7 +201,7 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
             ids = Arrays.copyOf(ids, more);
             ends = Arrays.copyOf(ends, more);
             reasonLengths = Arrays.copyOf(reasonLengths, more);
-            statuses = Arrays.copyOf(statuses, more);
+            conditions = Arrays.copyOf(conditions, more);
         }
     }
 

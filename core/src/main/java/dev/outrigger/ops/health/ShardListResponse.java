@@ -143,7 +143,7 @@ record ShardListResponse(
         }
 
         private void copyIfSelected(ShardListJson shards, int position) {
-            if (page.status().isPresent() && page.status().get() != shards.status(position)) {
+            if (!page.selects(shards.condition(position))) {
                 return;
             }
             if (copiedShards > 0) {

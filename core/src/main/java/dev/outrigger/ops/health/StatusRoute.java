@@ -91,6 +91,7 @@ public final class StatusRoute implements Handler {
             json.objects("problems", problems, this::writeProblem);
             node.previousRun().ifPresent(run -> json.object("previous_run", run::write));
         }
+        ShardCountsJson.write(json, report);
         json.field("short_message", status.shortMessage(problems))
                 .field("live", report.isLive())
                 .field("takes_traffic", report.takesTraffic())
@@ -142,6 +143,7 @@ public final class StatusRoute implements Handler {
                                 .optional("headline", JsonSchema.string())
                                 .optional("problems", JsonSchema.listOf(problem))
                                 .optional("previous_run", PreviousRun.schema())
+                                .optional("shards", ShardCountsJson.schema())
                                 .field("short_message", JsonSchema.string())
                                 .field("live", JsonSchema.bool())
                                 .field("takes_traffic", JsonSchema.bool())

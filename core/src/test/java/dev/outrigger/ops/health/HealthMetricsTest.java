@@ -53,7 +53,7 @@ class HealthMetricsTest {
             new ShardReport(
                     Optional.of(new ShardCounts(1024, 16, 14, 1, 1, 0)),
                     false,
-                    new ShardsAtFault(List.of(), ""),
+                    new ShardsAtFault(List.of(), "", 0),
                     new ShardRecovery(0, List.of(), 0, ""),
                     true,
                     true,

@@ -19,7 +19,7 @@ const extension = document.body.dataset.backups === 'true' ? await import('./bac
 /**
  * The views by the first part of their address, such as #/backups; the other parts are their arguments. Each has a function render(state, ...arguments).
  * It may have a title for the navigation, a function isHere(state), and documents(state, ...arguments) that are read every few seconds while it is
- * shown, unless it isManual. Its followUps(state) are documents that depend on those.
+ * shown, unless it isManual. Its followUps(state, ...arguments) are documents that depend on those.
  */
 const VIEWS = { '': overview, checks, shards, threads, ...extension?.views };
 
@@ -115,7 +115,7 @@ async function refreshView() {
     if (!isRefused(state) || name === 'checks') {
         await load(documents);
         if (VIEWS[name].followUps) {
-            await load(VIEWS[name].followUps(state));
+            await load(VIEWS[name].followUps(state, ...parts));
         }
     }
 }

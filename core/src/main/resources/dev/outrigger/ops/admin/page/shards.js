@@ -1,146 +1,219 @@
-// The shards of this node: all of them as a map, and in tables with their leaders and replicas, first those that are not well.
+// The shards of this node as a map and as a table. Both are sorted by condition, worst first, since ids may have any gaps.
 
 import { h } from './dom.js';
 import { count } from './text.js';
-import { word } from './verdict.js';
+
+/**
+ * @typedef {{ done: number, total: number | null }} Progress
+ * @typedef {{ id: number, name?: string, is_leader: boolean, commit_index: number | null, last_applied: number | null, progress?: Progress, reason?: string }} Shard
+ * @typedef {{ id: number, leadership: string | null, leader: string | null, in_sync: number, behind: number, offline: number, movable?: boolean, partial?: boolean }} Replicas
+ * @typedef {{ named: boolean, total: number, conditions: Record<string, number> }} Counts
+ * @typedef {{ key: string, tone: string, word: string, legend: string }} Condition
+ * @typedef {{ shard: Shard, condition: Condition }} Entry
+ * @typedef {{ status: { shards: Counts }, routes: string[], errors: Record<string, Error | undefined>, replicas?: { shards?: Replicas[] } } & Record<string, any>} State
+ *     it also has a health document under the key of each condition
+ */
 
 export const title = 'Shards';
 
-export const isHere = ({ status, health }) => Boolean(status && health?.total_shards);
+/** @type {(state: Partial<State>) => boolean} */
+export const isHere = ({ status }) => Boolean(status?.shards);
 
 const PAGE = 100;
+const MAX_SQUARES = 256;
+const MAX_ID = 2 ** 31 - 1;
 const SAFETY = 'cluster/restart-safety';
 const UNKNOWN = '–';
+const NAMES = new Intl.Collator('en', { numeric: true });
 
-const withStatus = status => `health?shard_status=${status}&limit=${PAGE}`;
+/** @type {Condition[]} */
+const CONDITIONS = [
+    { key: 'unavailable', tone: 'bad', word: 'Unavailable', legend: 'unavailable' },
+    { key: 'recovering', tone: 'advice', word: 'Recovering', legend: 'recovering' },
+    { key: 'degraded', tone: 'warn', word: 'Degraded', legend: 'degraded' },
+    { key: 'leaderless', tone: 'warn', word: 'No leader', legend: 'without a leader' },
+    { key: 'healthy', tone: 'good', word: 'Healthy', legend: 'healthy' },
+];
 
-/** The address has the id after which the page begins. One shard more tells whether there is a next page. */
-export const documents = ({ routes }, after) => ({
-    unavailable: withStatus('unavailable'),
-    degraded: withStatus('degraded'),
-    listed: `health?limit=${PAGE + 1}&after=${/^\d{1,9}$/.test(after) ? after : -1}`,
-    ...(routes.includes('GET cluster/summary') && { summary: 'cluster/summary' }),
-});
+/** @type {(first: string | undefined) => Condition[]} */
+const conditionsFrom = first => CONDITIONS.slice(Math.max(0, CONDITIONS.findIndex(({ key }) => key === first)));
 
-const impairedOf = ({ unavailable, degraded }) => [...(unavailable?.shards ?? []), ...(degraded?.shards ?? [])].slice(0, PAGE);
+/**
+ * The address says where the page begins: #/shards/degraded/41 is after the degraded shard 41. One shard more tells whether there is a next page.
+ *
+ * @type {(state: State, first?: string, after?: string) => Record<string, string>}
+ */
+export const documents = (state, first, after = '') =>
+    Object.fromEntries(conditionsFrom(first).map(({ key }) => {
+        const start = key === first && /^\d+$/.test(after) ? Math.min(Number(after), MAX_ID) : -1;
+        return [key, `health?shard_condition=${key}&limit=${PAGE + 1}&after=${start}`];
+    }));
 
-const pageOf = ({ listed }) => (listed?.shards ?? []).slice(0, PAGE);
-
-export function followUps(state) {
-    const ids = [...impairedOf(state), ...pageOf(state)].map(shard => shard.id);
+/** @type {(state: State, first?: string) => Record<string, string>} */
+export function followUps(state, first) {
+    const ids = entriesOf(state, first).slice(0, PAGE).map(({ shard }) => shard.id);
     return ids.length > 0 && state.routes.includes(`GET ${SAFETY}`) ? { replicas: `${SAFETY}?shards=${ids}` } : {};
 }
 
-export function render(state, after) {
-    const { unavailable, degraded, listed, summary, health, errors } = state;
-    const page = pageOf(state);
-    const hasMore = listed?.shards?.length > PAGE;
-    const impaired = hasMore || after ? impairedOf(state) : []; // else the one page has them all
-    const replicas = new Map(state.replicas?.shards?.map(shard => [shard.id, shard]));
-    const ids = summary?.shards ?? withoutCluster(health, unavailable, degraded);
+/**
+ * A shard whose condition changes between the requests can be in two lists. It is shown once.
+ *
+ * @type {(state: State, first?: string) => Entry[]}
+ */
+function entriesOf(state, first) {
+    const entries = new Map();
+    for (const condition of conditionsFrom(first)) {
+        for (const shard of state[condition.key]?.shards ?? []) {
+            entries.set(shard.id, entries.get(shard.id) ?? { shard, condition });
+        }
+    }
+    return [...entries.values()];
+}
+
+/** @type {(state: State, first?: string) => unknown[]} */
+export function render(state, first) {
+    const counts = state.status.shards;
+    if (counts.total === 0) {
+        return [h('p', { id: 'no-shards', class: 'note' }, 'This node has no shards at the moment.')];
+    }
+    const keys = conditionsFrom(first).map(({ key }) => key);
+    const isListed = keys.every(key => state[key]?.shards); // A part of the lists could lack the worst shards.
+    const entries = isListed ? entriesOf(state, first) : [];
+    const last = entries.length > PAGE && entries[PAGE - 1];
     return [
-        ids && h('figure', {},
-            h('figcaption', {}, `${count(ids.total, 'shard')}, ${health.active_shards.toLocaleString('en')} of them open on this node`),
-            map(ids)),
-        h('ul', { id: 'legend' },
-            [['good', 'healthy'], ['warn', 'degraded'], ['bad', 'unavailable'], ['elsewhere', 'not on this node']]
-                .map(([tone, text]) => h('li', {}, h('span', { class: `word ${tone}` }, text)))),
-        [errors.listed, errors.replicas].map(error => error && h('p', { class: 'note word bad' }, error.message)),
-        impaired.length > 0 && table('impaired', impaired.length < PAGE ? 'Shards with a problem' : `The first ${PAGE} shards with a problem`, impaired, replicas),
-        page.length > 0 && table('shards', hasMore || after ? `Shards ${page[0].id} to ${page.at(-1).id}` : 'Shards of this node', page, replicas),
-        (hasMore || after) && h('p', { class: 'bar' },
-            after && h('a', { href: '#/shards' }, 'First shards'),
-            hasMore && h('a', { href: `#/shards/${page.at(-1).id}` }, 'Next shards')),
+        map(counts),
+        failures(state, keys).map(message => h('p', { class: 'note word bad' }, message)),
+        entries.length > 0 && table(entries.slice(0, PAGE), counts, state.replicas?.shards ?? []),
+        isListed && first && entries.length === 0 && h('p', { class: 'note' }, 'There are no further shards.'),
+        (first || last) && h('p', { class: 'bar' },
+            first && h('a', { href: '#/shards' }, 'First shards'),
+            last && h('a', { href: `#/shards/${last.condition.key}/${last.shard.id}` }, 'Next shards')),
     ];
 }
 
-const table = (id, caption, shards, replicas) =>
-    h('table', { id, class: 'cards shards' },
-        h('caption', {}, caption),
-        h('thead', {}, h('tr', {}, ['Shard', 'State', 'Leader', 'Replicas', 'Lag on this node'].map(name => h('th', { scope: 'col' }, name)))),
-        h('tbody', {}, shards.map(shard => row(shard, replicas.get(shard.id) ?? {}))));
-
-function row(shard, replicas) {
-    const isLeaderless = replicas.leadership === 'none';
-    return h('tr', { 'data-shard': shard.id },
-        h('th', { scope: 'row' }, shard.name ?? shard.id, shard.name && h('small', {}, ` #${shard.id}`)),
-        h('td', {}, word(shard.status === 'unavailable' ? 'error' : isLeaderless ? 'degraded' : shard.status)),
-        h('td', { 'data-label': 'leader' }, isLeaderless ? h('b', { class: 'no' }, 'none') : leader(shard, replicas)),
-        h('td', { 'data-label': 'replicas', class: 'wide' }, copies(replicas)),
-        h('td', { 'data-label': 'lag' }, lag(shard)));
+/** @type {(state: State, keys: string[]) => string[]} */
+function failures(state, keys) {
+    const errors = [...keys, 'replicas'].map(key => state.errors[key]?.message);
+    const warnings = keys.flatMap(key => (state[key]?.shards === null ? state[key].warnings : [])).filter(text => text.startsWith('shards:'));
+    return [...new Set([...errors, ...warnings])].filter(Boolean);
 }
 
-function leader(shard, { leadership, leader }) {
+/** @type {(number: number) => string} */
+const digits = number => number.toLocaleString('en');
+
+/** @type {(counts: Counts) => number} */
+const openOf = ({ conditions }) => Object.values(conditions).reduce((sum, number) => sum + number, 0);
+
+/**
+ * Returns squares for the shards, and their exact numbers. The squares are rounded up, so that one shard among 100,000 still has one.
+ *
+ * @type {(counts: Counts) => Element}
+ */
+function map(counts) {
+    const { named, total, conditions } = counts;
+    const open = openOf(counts);
+    const groups = [
+        ...CONDITIONS.map(({ key, tone, legend }) => ({ tone, legend, number: conditions[key], link: `#/shards/${key}` })),
+        { tone: 'elsewhere', legend: 'not on this node', number: total - open, link: '' },
+    ].filter(group => group.number > 0).map(group => ({ ...group, text: `${digits(group.number)} ${group.legend}` }));
+    const perSquare = Math.ceil(total / MAX_SQUARES);
+    return h('figure', {},
+        h('figcaption', {},
+            named ? `${count(total, 'shard')} on this node` : `${count(total, 'shard')}, ${digits(open)} of them open on this node`,
+            perSquare > 1 && `. A square stands for up to ${count(perSquare, 'shard')}.`),
+        h('div', { id: 'map', 'aria-hidden': 'true' },
+            groups.map(({ tone, number }) => Array.from({ length: Math.ceil(number / perSquare) }, () => h('span', { class: tone })))),
+        h('ul', { id: 'legend' }, groups.map(({ tone, text, link }) =>
+            h('li', { class: `word ${tone}` }, link && open > PAGE ? h('a', { href: link }, text) : text))));
+}
+
+/** @type {(entries: Entry[], counts: Counts, replicas: Replicas[]) => Element} */
+function table(entries, counts, replicas) {
+    const { named } = counts;
+    const open = openOf(counts);
+    const columns = ['Shard', 'State', 'Leader', 'Replicas', named ? 'Details' : 'Lag on this node'];
+    return h('table', { id: 'shards', class: 'cards shards' },
+        h('caption', {}, open > PAGE ? `${entries.length} of the ${count(open, 'shard')} of this node, worst first` : 'Shards of this node'),
+        h('thead', {}, h('tr', {}, columns.map(name => h('th', { scope: 'col' }, name)))),
+        h('tbody', {}, (named ? byName(entries) : entries).map(entry => row(entry, named, replicas.find(({ id }) => id === entry.shard.id)))));
+}
+
+/** @type {(entries: Entry[]) => Entry[]} */
+const byName = entries =>
+    [...entries].sort((a, b) => CONDITIONS.indexOf(a.condition) - CONDITIONS.indexOf(b.condition) || NAMES.compare(a.shard.name ?? '', b.shard.name ?? ''));
+
+/** @type {(entry: Entry, named: boolean, replicas?: Replicas) => Element} */
+const row = ({ shard, condition }, named, replicas) =>
+    h('tr', { 'data-shard': shard.id },
+        h('th', { scope: 'row' }, label(shard, named)),
+        h('td', {}, h('span', { class: `word ${condition.tone}` }, condition.word)),
+        h('td', { 'data-label': 'leader' }, leader(shard, condition, replicas)),
+        h('td', { 'data-label': 'replicas', class: 'wide' }, replicas ? copies(replicas, named) : UNKNOWN),
+        named
+            ? h('td', { class: 'wide' }, shard.progress && progress(shard.progress), shard.reason && h('p', {}, h('bdi', {}, shard.reason)))
+            : h('td', { 'data-label': 'lag' }, lag(shard)));
+
+/**
+ * The id of a named shard is left out, since it means nothing outside this process.
+ *
+ * @type {(shard: Shard, named: boolean) => unknown}
+ */
+function label({ id, name }, named) {
+    if (!name?.trim()) {
+        return named ? h('small', {}, 'no name') : id;
+    }
+    return [h('bdi', {}, name), !named && h('small', {}, ` #${id}`)];
+}
+
+/** @type {(shard: Shard, condition: Condition, replicas?: Replicas) => Element | string} */
+function leader(shard, condition, replicas) {
+    const leadership = condition.key === 'leaderless' ? 'none' : replicas?.leadership;
+    if (leadership === 'none') {
+        return condition.key === 'recovering' ? 'none' : h('b', { class: 'no' }, 'none');
+    }
     if (leadership ? leadership === 'local' : shard.is_leader) {
         return 'this node';
     }
-    return leader ?? (leadership ? 'another node' : 'not this node');
+    return replicas?.leader ?? (leadership ? 'another node' : 'not this node');
 }
 
-function copies({ in_sync: inSync, behind, offline }) {
+/**
+ * A named shard tells only how many replicas are in sync, and not how many there are.
+ *
+ * @type {(replicas: Replicas, named: boolean) => string}
+ */
+function copies({ in_sync: inSync, behind, offline, movable, partial }, named) {
     const all = inSync + behind + offline;
-    return all ? [`${inSync} of ${all} in sync`, behind && `${behind} behind`, offline && `${offline} offline`].filter(Boolean).join(', ') : UNKNOWN;
+    if (partial || movable) {
+        return [partial && `${inSync} in sync`, movable && 'movable to another node'].filter(Boolean).join(', ');
+    }
+    if (all === 0) {
+        return UNKNOWN;
+    }
+    return named ? 'only on this node' : [`${inSync} of ${all} in sync`, behind && `${behind} behind`, offline && `${offline} offline`].filter(Boolean).join(', ');
 }
 
-/** Returns how many committed entries of the log this node has not applied yet. */
+/** @type {(progress: Progress) => Element[]} */
+function progress({ done, total }) {
+    if (!total) {
+        return [h('p', {}, `${digits(done)} done`)];
+    }
+    const percent = Math.min(99, Math.floor((100 * done) / total)); // It is not done while it recovers.
+    return [
+        h('p', {}, `${percent}% `, h('small', {}, `${digits(done)} of ${digits(total)}`)),
+        h('progress', { max: 100, value: percent, 'aria-label': 'Recovery' }),
+    ];
+}
+
+/**
+ * Returns how many committed entries of the log this node has not applied yet.
+ *
+ * @type {(shard: Shard) => string}
+ */
 function lag({ commit_index: committed, last_applied: applied }) {
     if (committed == null || applied == null) {
         return UNKNOWN;
     }
     const entries = committed - applied;
-    return entries > 0 ? `${entries.toLocaleString('en')} ${entries === 1 ? 'entry' : 'entries'}` : 'none';
-}
-
-/** A single node has no summary. Its shards are those from 0 on, if all are open. */
-function withoutCluster(health, unavailable, degraded) {
-    if (!health || health.active_shards !== health.total_shards) {
-        return null;
-    }
-    const ids = document => (document?.shards ?? []).map(shard => shard.id).join(',');
-    return {
-        total: health.total_shards,
-        open: `0-${health.total_shards - 1}`,
-        impaired: [ids(degraded), ids(unavailable)].filter(Boolean).join(','),
-        unavailable: ids(unavailable),
-    };
-}
-
-const WIDTH = 1072;
-
-/** Returns a picture with one square for each shard. It is drawn only if it replaces another one. */
-function map(ids) {
-    const { total, open, impaired, unavailable } = ids;
-    const size = Math.max(2, Math.min(24, Math.floor(Math.sqrt((WIDTH * 400) / total))));
-    const columns = Math.floor(WIDTH / size);
-    const canvas = h('canvas', {
-        id: 'map',
-        role: 'img',
-        'aria-label': `Shards with a problem: ${impaired || 'none'}. Unavailable: ${unavailable || 'none'}.`,
-        'data-shards': [total, open, impaired, unavailable].join(' '), // another picture differs in this
-        width: Math.min(columns, total) * size,
-        height: Math.ceil(total / columns) * size,
-    });
-    requestAnimationFrame(() => canvas.isConnected && draw(canvas.getContext('2d'), ids, size, columns));
-    return canvas;
-}
-
-function draw(context, { total, open, impaired, unavailable }, size, columns) {
-    const colours = getComputedStyle(document.body);
-    const gap = size > 4 ? 2 : size > 2 ? 1 : 0;
-    const square = size - gap;
-    const fill = (ranges, colour, side = square) => {
-        context.fillStyle = colours.getPropertyValue(colour);
-        for (const range of ranges.split(',').filter(Boolean)) {
-            const [first, last = first] = range.split('-').map(Number);
-            for (let id = first; id <= last; id++) {
-                const [x, y] = [(id % columns) * size, Math.floor(id / columns) * size];
-                context.fillRect(x - (side - square) / 2, y - (side - square) / 2, side, side);
-            }
-        }
-    };
-    fill(`0-${total - 1}`, '--line');
-    fill(open, '--good');
-    const visible = Math.max(square, 6); // one among 65,536 must catch the eye
-    fill(impaired, '--warn', visible);
-    fill(unavailable, '--bad', visible);
+    return entries > 0 ? `${digits(entries)} ${entries === 1 ? 'entry' : 'entries'}` : 'none';
 }

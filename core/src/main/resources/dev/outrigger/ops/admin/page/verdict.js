@@ -16,6 +16,7 @@ const VERDICTS = {
 
 const NOT_READY = ['bad', 'Not ready'];
 const REFUSES_TRAFFIC = ['bad', 'Refuses traffic'];
+const RECOVERING = ['advice', 'Recovering'];
 const MAINTENANCE = ['warn', 'In maintenance'];
 
 // The sidecar only answers probes. It blocks no client, and the clients of a product such as Kafka never ask a probe.
@@ -33,6 +34,9 @@ export function word(health) {
     return h('span', { class: `word ${tone}` }, text);
 }
 
+/** Tells whether a problem is that shards recover, and none has failed. Its message begins with the worst shards. */
+export const isRecovery = ({ reason, message }) => reason === 'shards' && /^[^,.]* recovering/.test(message);
+
 /** Returns colour, word and reason of the verdict on top of the page. */
 export function verdict({ status, ready, takesTraffic }) {
     if (!status && !ready) {
@@ -42,7 +46,8 @@ export function verdict({ status, ready, takesTraffic }) {
         const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
         const refuses = status.ready && status.takes_traffic === false;
         const health = refuses ? REFUSES_TRAFFIC : VERDICTS[status.health];
-        const shown = STAGES[status.lifecycle] ?? (status.ready || status.health === 'error' ? health : notReady);
+        const recovers = status.shards?.only_recovering && status.health === 'degraded' && (status.problems ?? []).every(isRecovery);
+        const shown = STAGES[status.lifecycle] ?? (recovers ? RECOVERING : status.ready || status.health === 'error' ? health : notReady);
         const [tone, title] = shown;
         const { headline } = status;
         const maintenance = status.maintenance && shown !== MAINTENANCE && 'This node is in maintenance';

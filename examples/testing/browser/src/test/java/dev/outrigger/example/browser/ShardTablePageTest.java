@@ -73,17 +73,17 @@ class ShardTablePageTest {
     void shardsHaveLeaderReplicasAndLagPageByPage() {
         browser.await(() -> browser.canClick("Shards"));
         browser.click("Shards");
-        browser.await(() -> browser.text("#impaired").contains("in sync"));
-        assertThat(browser.text("#impaired"))
+        browser.await(() -> browser.text("#shards tbody tr:first-child").contains("in sync"));
+        assertThat(browser.text("#shards tbody tr:first-child"))
                 .contains("orders-7777", "another node", "1 of 2 in sync, 1 behind", "1,200 entries");
         assertThat(browser.text("[data-shard='0']")).contains("Healthy", "this node", "2 of 2 in sync", "none");
         assertThat(browser.count("#shards tbody tr")).isEqualTo(100);
         browser.lookAt("shards-10000");
 
         browser.click("Next shards");
-        browser.await(() -> browser.text("[data-shard='199']").contains("2 of 2 in sync"));
-        browser.run("location.hash = '#/shards/9899'");
-        browser.await(() -> browser.text("#shards caption").equals("Shards 9900 to 9999"));
+        browser.await(() -> browser.text("[data-shard='198']").contains("2 of 2 in sync"));
+        browser.run("location.hash = '#/shards/healthy/9899'");
+        browser.await(() -> browser.text("#shards tbody tr:first-child").startsWith("orders-9900 #9900"));
         assertThat(browser.text("#view")).doesNotContain("Next shards");
         assertThat(browser.text("#views")).doesNotContain("Backups");
     }

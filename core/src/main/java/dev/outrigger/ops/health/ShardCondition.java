@@ -1,0 +1,33 @@
+package dev.outrigger.ops.health;
+
+import dev.outrigger.shard.ShardStatus;
+import java.util.Locale;
+
+/** The status of a shard, refined so that those at fault can be listed worst first. Each shard has exactly one condition. */
+enum ShardCondition {
+    /** Unavailable, and not recovering. */
+    UNAVAILABLE(ShardStatus.UNAVAILABLE),
+    RECOVERING(ShardStatus.UNAVAILABLE),
+    DEGRADED(ShardStatus.DEGRADED),
+    /** Without a leader, and otherwise healthy. */
+    LEADERLESS(ShardStatus.HEALTHY),
+    HEALTHY(ShardStatus.HEALTHY);
+
+    final ShardStatus status;
+
+    ShardCondition(ShardStatus status) {
+        this.status = status;
+    }
+
+    static ShardCondition of(ShardStatus status, boolean recovering, boolean leaderless) {
+        return switch (status) {
+            case UNAVAILABLE -> recovering ? RECOVERING : UNAVAILABLE;
+            case DEGRADED -> DEGRADED;
+            case HEALTHY -> leaderless ? LEADERLESS : HEALTHY;
+        };
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

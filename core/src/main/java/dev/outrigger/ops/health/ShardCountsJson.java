@@ -1,0 +1,66 @@
+package dev.outrigger.ops.health;
+
+import dev.outrigger.health.internal.CheckReport;
+import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.ShardReport;
+import dev.outrigger.json.JsonSchema;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.shard.ShardCounts;
+
+/** Writes how many shards of this node are in each {@link ShardCondition}, for {@link StatusRoute}. */
+final class ShardCountsJson {
+
+    private ShardCountsJson() {}
+
+    /** Writes the field {@code shards}, unless the node has no shard provider or knows nothing about its shards. */
+    static void write(JsonWriter json, HealthReport report) {
+        ShardReport shards = report.shards();
+        ShardCounts counts = shards.counts().orElse(ShardCounts.NONE);
+        if (counts.total() == 0 && !shards.named()) {
+            return;
+        }
+        json.object(
+                "shards",
+                fields -> fields.field("named", shards.named())
+                        .field("total", counts.total())
+                        .object("conditions", conditions -> {
+                            for (ShardCondition condition : ShardCondition.values()) {
+                                conditions.field(condition.label(), count(condition, counts, shards));
+                            }
+                        })
+                        .field("only_recovering", isOnlyRecovering(report, counts)));
+    }
+
+    private static int count(ShardCondition condition, ShardCounts counts, ShardReport shards) {
+        return switch (condition) {
+            case UNAVAILABLE -> counts.unavailable() - shards.recovery().shards();
+            case RECOVERING -> shards.recovery().shards();
+            case DEGRADED -> counts.degraded();
+            case LEADERLESS -> shards.atFault().onlyLeaderless();
+            case HEALTHY -> counts.healthy() - shards.atFault().onlyLeaderless();
+        };
+    }
+
+    /** Tells whether a recovery that has not stalled is all that is wrong on this node. */
+    private static boolean isOnlyRecovering(HealthReport report, ShardCounts counts) {
+        ShardReport shards = report.shards();
+        return shards.isOnlyRecovering()
+                && !shards.recovery().isStalled()
+                && counts.degraded() + shards.atFault().onlyLeaderless() == 0
+                && report.checks().stream().noneMatch(CheckReport::degrades)
+                && (report.waitsForRecovery() || (report.isReady() && report.takesTraffic()));
+    }
+
+    static JsonSchema schema() {
+        JsonSchema conditions = JsonSchema.object();
+        for (ShardCondition condition : ShardCondition.values()) {
+            conditions = conditions.field(condition.label(), JsonSchema.integer());
+        }
+        return JsonSchema.object()
+                .field("named", JsonSchema.bool())
+                .field("total", JsonSchema.integer())
+                .field("conditions", conditions)
+                .field("only_recovering", JsonSchema.bool())
+                .named("StatusShards");
+    }
+}
