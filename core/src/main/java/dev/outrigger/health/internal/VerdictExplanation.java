@@ -241,7 +241,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         if (counts.degraded() > 0) {
             return name(first, counts.degraded(), "degraded");
         }
-        return recovering == 0 ? name(first, counts.leaderless(), "without a leader") : "";
+        return first.isEmpty() ? "" : name(first, shards.atFault().onlyLeaderless(), "without a leader");
     }
 
     private static String nameRecovering(ShardRecovery recovery) {

@@ -28,7 +28,7 @@ final class ShardCountsJson {
                                 conditions.field(condition.label(), count(condition, counts, shards));
                             }
                         })
-                        .field("only_recovering", isOnlyRecovering(report, counts)));
+                        .field("only_recovering", isOnlyRecovering(report)));
     }
 
     private static int count(ShardCondition condition, ShardCounts counts, ShardReport shards) {
@@ -42,11 +42,10 @@ final class ShardCountsJson {
     }
 
     /** Tells whether a recovery that has not stalled is all that is wrong on this node. */
-    private static boolean isOnlyRecovering(HealthReport report, ShardCounts counts) {
+    private static boolean isOnlyRecovering(HealthReport report) {
         ShardReport shards = report.shards();
         return shards.isOnlyRecovering()
                 && !shards.recovery().isStalled()
-                && counts.degraded() + shards.atFault().onlyLeaderless() == 0
                 && report.checks().stream().noneMatch(CheckReport::degrades)
                 && (report.waitsForRecovery() || (report.isReady() && report.takesTraffic()));
     }

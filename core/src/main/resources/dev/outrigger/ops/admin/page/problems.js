@@ -4,7 +4,6 @@ import { ADMIN } from './api.js';
 import { h } from './dom.js';
 import { pagesOfMembers } from './members.js';
 import { count, dateTime, duration } from './text.js';
-import { isRecovery } from './verdict.js';
 
 /** More would push the rest from the first screen of a phone. */
 const SHOWN = 2;
@@ -70,14 +69,14 @@ function beginnings(problems) {
 }
 
 /** Returns the view that helps: that of the checks or the shards on the page of the member, or that of the backups. */
-function helpfulView({ status, routes, connections }, { members: [member], reason, message }) {
+function helpfulView({ status, routes, connections }, { members: [member], reason }) {
     const self = status?.cluster?.self;
     const page = member && self && member !== self ? pagesOfMembers(connections)[member] : '';
     if (reason.startsWith('check:') && page !== undefined) {
         return { address: `${page}#/checks`, name: 'Show the check' };
     }
-    if (isRecovery({ reason, message })) {
-        return status && page !== undefined ? { address: `${page}#/shards`, name: 'Show the shards' } : null;
+    if (reason === 'shards' && status?.shards?.named) {
+        return page !== undefined ? { address: `${page}#/shards`, name: 'Show the shards' } : null;
     }
     const isRestorable = ['shards', 'missing_shards'].includes(reason) && routes.includes(`GET ${ADMIN}backups`);
     return isRestorable ? { address: '#/backups', name: 'Show the backups' } : null;

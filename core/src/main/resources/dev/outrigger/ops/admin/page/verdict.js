@@ -34,8 +34,9 @@ export function word(health) {
     return h('span', { class: `word ${tone}` }, text);
 }
 
-/** Tells whether a problem is that shards recover, and none has failed. Its message begins with the worst shards. */
-export const isRecovery = ({ reason, message }) => reason === 'shards' && /^[^,.]* recovering/.test(message);
+/** Tells whether a recovery on this node is the only problem, also in its cluster. */
+const isOnlyRecovering = ({ shards, health, cluster, problems = [] }) =>
+    shards?.only_recovering && health === 'degraded' && problems.every(({ member }) => !cluster || member === cluster.self);
 
 /** Returns colour, word and reason of the verdict on top of the page. */
 export function verdict({ status, ready, takesTraffic }) {
@@ -46,8 +47,7 @@ export function verdict({ status, ready, takesTraffic }) {
         const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
         const refuses = status.ready && status.takes_traffic === false;
         const health = refuses ? REFUSES_TRAFFIC : VERDICTS[status.health];
-        const recovers = status.shards?.only_recovering && status.health === 'degraded' && (status.problems ?? []).every(isRecovery);
-        const shown = STAGES[status.lifecycle] ?? (recovers ? RECOVERING : status.ready || status.health === 'error' ? health : notReady);
+        const shown = STAGES[status.lifecycle] ?? (isOnlyRecovering(status) ? RECOVERING : status.ready || status.health === 'error' ? health : notReady);
         const [tone, title] = shown;
         const { headline } = status;
         const maintenance = status.maintenance && shown !== MAINTENANCE && 'This node is in maintenance';

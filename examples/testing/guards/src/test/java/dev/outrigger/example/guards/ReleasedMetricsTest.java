@@ -13,6 +13,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.Tls;
 import dev.outrigger.secrets.FastKeystore;
+import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.testing.Jdk;
 import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.ProjectFiles;
@@ -123,7 +124,7 @@ final class ReleasedMetricsTest {
         }
     }
 
-    /** Scrapes a sidecar with TLS, and with a probe that is online from its first test on, unlike that of kv-node. */
+    /** Scrapes a sidecar with TLS, with named shards, and with a probe that is online from its first test on, unlike that of kv-node. */
     private static String scrapeWithTls(Path file) throws Exception {
         Jdk.generateKeyPair(file, PASSWORD, "-keyalg EC -dname CN=node -ext san=ip:127.0.0.1");
         KeyStore keys = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
@@ -137,7 +138,9 @@ final class ReleasedMetricsTest {
                 .drainDelay(Duration.ZERO)
                 .tls(Tls.keyStore(keys, PASSWORD.toCharArray()))
                 .connectivity(ConnectivityProbe.of("database", HealthResult::healthy))
+                .shards(ShardProvider.named(List::of))
                 .start()) {
+            sidecar.runChecks();
             URI root = URI.create("https://127.0.0.1:" + sidecar.address().getPort());
             await("the first test of the probe")
                     .until(() -> get(root.resolve("/health/cluster"), context).contains("\"online\""));
