@@ -16,6 +16,7 @@
 
     <modules>
         <module>check</module>
+        <module>scenario</module>
         <module>zookeeper</module>
         <module>kafka</module>
         <module>cassandra</module>
