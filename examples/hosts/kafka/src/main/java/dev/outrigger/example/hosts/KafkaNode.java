@@ -9,8 +9,8 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.shard.ShardProvider;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import kafka.server.BrokerServer;
 import org.apache.kafka.metadata.BrokerState;
 import org.apache.kafka.metadata.MetadataCache;
@@ -41,8 +41,7 @@ public final class KafkaNode {
                 .check("running", liveness(), () -> require(broker.brokerState() == BrokerState.RUNNING))
                 .check("registered", readiness(), () -> require(metadata.hasAliveBroker(id)))
                 .check("disks", readiness().nonCritical(), () -> require(!logs.hasOfflineLogDirs()))
-                .singleNode(false) // A new broker is ready without partitions.
-                .shards(new PartitionShards(broker, new LinkedHashSet<>()))
+                .shards(ShardProvider.named(new PartitionShards(broker)::list))
                 .metrics(JmxSource.of("kafka.server:type=*,name=*", "kafka.controller:type=*,name=*"));
     }
 

@@ -2,6 +2,7 @@ package dev.outrigger.example.hosts;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -23,10 +24,16 @@ import org.slf4j.LoggerFactory;
 record KafkaProcess(BrokerServer broker, ControllerServer controller) implements AutoCloseable {
 
     static KafkaProcess start(Path data, int port, int controllerPort) throws Exception {
-        if (!Files.exists(data.resolve("meta.properties"))) {
-            format(data);
+        return start(List.of(data), port, controllerPort);
+    }
+
+    /** Starts a broker with several log directories, of which the first also holds the metadata. */
+    static KafkaProcess start(List<Path> data, int port, int controllerPort) throws Exception {
+        List<String> logDirs = data.stream().map(Path::toString).toList();
+        if (!Files.exists(data.get(0).resolve("meta.properties"))) {
+            format(1, Uuid.randomUuid().toString(), logDirs);
         }
-        KafkaConfig config = KafkaConfig.fromProps(properties(data, port, controllerPort));
+        KafkaConfig config = KafkaConfig.fromProps(properties(logDirs, port, controllerPort));
         var directories = KafkaRaftServer.initializeLogDirs(config, LoggerFactory.getLogger(KafkaProcess.class), "");
         SharedServer shared = new SharedServer(
                 config,
@@ -47,22 +54,22 @@ record KafkaProcess(BrokerServer broker, ControllerServer controller) implements
         return process;
     }
 
-    private static void format(Path data) throws Exception {
+    static void format(int nodeId, String clusterId, List<String> logDirs) throws Exception {
         new Formatter()
-                .setNodeId(1)
-                .setClusterId(Uuid.randomUuid().toString())
-                .addDirectory(data.toString())
-                .setMetadataLogDirectory(data.toString())
+                .setNodeId(nodeId)
+                .setClusterId(clusterId)
+                .setDirectories(logDirs)
+                .setMetadataLogDirectory(logDirs.get(0))
                 .setControllerListenerName("CONTROLLER")
                 .run();
     }
 
-    private static Properties properties(Path data, int port, int controllerPort) {
+    private static Properties properties(List<String> logDirs, int port, int controllerPort) {
         Properties properties = new Properties();
         properties.putAll(Map.of(
                 "node.id", "1",
                 "process.roles", "broker,controller",
-                "log.dirs", data.toString(),
+                "log.dirs", String.join(",", logDirs),
                 "listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort,
                 "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "1@127.0.0.1:" + controllerPort,

@@ -1,87 +1,79 @@
 package dev.outrigger.example.hosts;
 
+import static dev.outrigger.shard.ShardStatus.DEGRADED;
+import static dev.outrigger.shard.ShardStatus.UNAVAILABLE;
+import static org.apache.kafka.metadata.LeaderConstants.NO_LEADER;
+
 import dev.outrigger.shard.Leadership;
-import dev.outrigger.shard.ReplicaLocation;
-import dev.outrigger.shard.ReplicaRole;
-import dev.outrigger.shard.ReplicaState;
-import dev.outrigger.shard.ReplicaVisitor;
-import dev.outrigger.shard.ShardProvider;
-import dev.outrigger.shard.ShardState;
-import dev.outrigger.shard.ShardStatus;
-import dev.outrigger.shard.ShardVisitor;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
+import dev.outrigger.shard.NamedShard;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import kafka.cluster.Partition;
 import kafka.server.BrokerServer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.HostedPartition;
 
-/**
- * The partitions on a broker.
- *
- * @param seen all partitions that were ever here; the place of a partition is its id
- */
-record PartitionShards(BrokerServer broker, LinkedHashSet<TopicPartition> seen) implements ShardProvider {
+/** The partitions of which a broker has a replica. */
+record PartitionShards(BrokerServer broker) {
 
-    @Override
-    public int totalShards() {
-        var topics = broker.metadataCache().currentImage().topics().topicsById().values();
-        return topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
-    }
-
-    @Override
-    public void visitShards(ShardVisitor visitor) {
-        openPartitions().forEach((id, partition) -> state(id, partition).accept(visitor));
-    }
-
-    @Override
-    public void visitReplicas(ReplicaVisitor visitor) {
-        var topics = broker.metadataCache().currentImage().topics();
-        openPartitions().forEach((id, partition) -> {
-            TopicPartition name = partition.topicPartition();
+    List<NamedShard> list() {
+        TopicsImage topics = broker.metadataCache().currentImage().topics();
+        List<NamedShard> shards = new ArrayList<>();
+        broker.replicaManager().allPartitions().forEach((name, hosted) -> {
             TopicImage topic = topics.getTopic(name.topic());
-            if (topic != null) { // It is null while the topic is being deleted.
-                PartitionRegistration known = topic.partitions().get(name.partition());
-                int minInSync = partition.localLogOrException().config().minInSyncReplicas;
-                visitor.shard(id, name.toString(), Math.min(minInSync, known.replicas.length));
-                visitReplicas(known, broker.config().brokerId(), visitor);
+            PartitionRegistration known =
+                    topic == null ? null : topic.partitions().get(name.partition());
+            if (known != null) { // It is null while a topic is being created or deleted.
+                shards.add(shard(name, hosted, known));
             }
         });
+        return shards;
     }
 
-    static void visitReplicas(PartitionRegistration partition, int self, ReplicaVisitor visitor) {
-        for (int replica : partition.replicas) {
-            visitor.replica(
-                    replica == self ? ReplicaLocation.LOCAL : ReplicaLocation.REMOTE,
-                    ReplicaRole.NON_VOTER,
-                    Replicas.contains(partition.isr, replica) ? ReplicaState.IN_SYNC : ReplicaState.BEHIND);
+    private NamedShard shard(TopicPartition name, HostedPartition<Partition> hosted, PartitionRegistration known) {
+        NamedShard shard = NamedShard.of(name.toString()).leadership(leadership(known));
+        if (known.replicas.length > 1) {
+            int remoteInSync =
+                    (int) Arrays.stream(known.isr).filter(id -> id != self()).count();
+            shard = shard.replicas(
+                    known.leader == NO_LEADER ? 0 : remoteInSync, Math.min(minInSync(name), known.replicas.length));
         }
-    }
-
-    /** Returns the partitions that are open on this broker, by their ids in ascending order. */
-    private synchronized Map<Integer, Partition> openPartitions() {
-        var hosted = broker.replicaManager().allPartitions();
-        seen.addAll(hosted.keySet());
-        Map<Integer, Partition> open = new LinkedHashMap<>();
-        int id = 0;
-        for (TopicPartition name : seen) {
-            if (hosted.get(name) instanceof HostedPartition.Online<Partition> online) {
-                open.put(id, online.partition());
-            }
-            id++;
+        if (hosted instanceof HostedPartition.Offline) {
+            return shard.status(UNAVAILABLE, "its log directory is offline");
         }
-        return open;
+        if (known.leader == NO_LEADER) {
+            return shard.status(UNAVAILABLE, "it has no leader");
+        }
+        if (!Replicas.contains(known.isr, self())) {
+            return shard.status(DEGRADED, "this replica is behind the leader");
+        }
+        if (known.isr.length < known.replicas.length) {
+            return shard.status(DEGRADED, known.isr.length + " of " + known.replicas.length + " replicas are in sync");
+        }
+        return shard;
     }
 
-    private static ShardState state(int id, Partition partition) {
-        ShardStatus status = partition.isUnderReplicated() ? ShardStatus.DEGRADED : ShardStatus.HEALTHY;
-        Leadership leadership = partition.isLeader() ? Leadership.LOCAL : Leadership.REMOTE;
-        long committed = partition.localLogOrException().highWatermark();
-        return new ShardState(id, status, leadership, partition.getLeaderEpoch(), committed, committed)
-                .withName(partition.topicPartition().toString());
+    private Leadership leadership(PartitionRegistration known) {
+        if (known.leader == NO_LEADER) {
+            return Leadership.NONE;
+        }
+        return known.leader == self() ? Leadership.LOCAL : Leadership.REMOTE;
+    }
+
+    /** An offline partition has no log, which would know the setting of its topic. */
+    private int minInSync(TopicPartition name) {
+        return broker.logManager()
+                .getLog(name)
+                .map(log -> log.config().minInSyncReplicas)
+                .orElseGet(() -> broker.config().minInSyncReplicas());
+    }
+
+    private int self() {
+        return broker.config().brokerId();
     }
 }
