@@ -19,6 +19,7 @@
         <module>scenario</module>
         <module>zookeeper</module>
         <module>kafka</module>
+        <module>streams</module>
         <module>cassandra</module>
         <module>spring-boot-3</module>
         <module>spring-boot-4</module>
