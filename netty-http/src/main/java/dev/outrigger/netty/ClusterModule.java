@@ -68,6 +68,7 @@ final class ClusterModule {
             PausableShardProvider shards = shards(monitor);
             Callable<RestartSafety> shardSafety = shardSafety(shards, monitor);
             ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
+            shardCalls.excuseWhile(monitor::isStarting);
             boolean singleNode = config.singleNode.orElse(false);
             routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, shardCalls, lane, loop));
             ShardMetrics shardMetrics = new ShardMetrics(shardSafety, shardCalls, () -> singleNode, config.nanoTime);
@@ -86,6 +87,7 @@ final class ClusterModule {
             EventLoopScheduler loop) {
         cluster.stateCheck().setListener(connectivity);
         cluster.stateCheck().setWarnings(monitor.flawWarnings());
+        cluster.calls().excuseWhile(monitor::isStarting);
         cluster.provider().admitBy(monitor.hostCalls());
         // An engine may drop a dead member from its list.
         boolean mayBeAlone = config.singleNode.orElse(true);
@@ -93,6 +95,7 @@ final class ClusterModule {
         PausableShardProvider shards = shards(monitor);
         Callable<RestartSafety> shardSafety = shardSafety(shards, monitor);
         ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
+        shardCalls.excuseWhile(monitor::isStarting);
         routes.addAll(new ClusterRoutes(
                         cluster.provider(),
                         cluster.calls(),
@@ -148,7 +151,8 @@ final class ClusterModule {
                 .map(known -> summary.summary().map(known::withOwn).orElse(known));
         ClusterHealthLog log = new ClusterHealthLog(
                 config.nodeId,
-                () -> healthCheck.latest().filter(known -> monitor.report().started()));
+                () -> healthCheck.latest().filter(known -> monitor.report().started()),
+                config.nanoTime);
         monitor.startBackgroundCheck("cluster log", ClusterHealthCheck.OPTIONS, log);
     }
 

@@ -88,8 +88,8 @@ class RefusedTrafficTest {
             sidecar.runChecks();
             gate.open();
 
-            assertLogged(
-                    WARNING + WHY, WARNING.replace("WARN", "INFO") + "gate:repair: at work; " + WHY, WARNING + WHY);
+            String information = WARNING.replace("WARN", "INFO"); // The start lasts until the node loses its readiness.
+            assertLogged(information + WHY, information + "gate:repair: at work; " + WHY, WARNING + WHY);
         }
     }
 

@@ -14,7 +14,9 @@ import dev.outrigger.health.internal.FlawWarnings;
 import dev.outrigger.health.internal.ReportFlaw;
 import dev.outrigger.health.internal.ReportFlaws;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,6 +53,9 @@ public final class ClusterStateCheck implements HealthCheck {
     /** Whether the last call of the provider has thrown an exception. Written by the check's thread only. */
     private volatile boolean failed;
 
+    /** Whether the host has ever listed this node as a member. Used by the check's thread only. */
+    private boolean wasListed;
+
     /** Written by the check's thread only. */
     private final AtomicLong changes = new AtomicLong();
 
@@ -84,14 +89,30 @@ public final class ClusterStateCheck implements HealthCheck {
             throw e;
         }
         flawListener.accept(flaws);
-        update(state);
-        MemberStatus status = state.selfStatus();
-        HealthResult result = status == MemberStatus.UP ? HealthResult.healthy() : notUp(status);
+        wasListed |= state.others().size() < state.members().size();
+        update(wasListed ? state : withSelfJoining(state));
+        HealthResult result = wasListed ? resultOf(state.selfStatus()) : notJoined();
         return result.withDetail("address", state.self().address().value())
                 .withDetail("members", state.members().size());
     }
 
-    private static HealthResult notUp(MemberStatus status) {
+    /** A node that was never a member would otherwise be shown as removed. */
+    private static ClusterState withSelfJoining(ClusterState state) {
+        List<Member> members = new ArrayList<>(state.members());
+        members.add(Member.of(state.self().address().value(), state.self().uid(), MemberStatus.JOINING));
+        return new ClusterState(state.self(), state.leader(), members);
+    }
+
+    private static HealthResult notJoined() {
+        return HealthResult.unhealthy("This node has not joined its cluster yet.")
+                .withAction("Wait while it joins. If this lasts, make sure that the members which it is told to join"
+                        + " are running, and that it can reach them.");
+    }
+
+    private static HealthResult resultOf(MemberStatus status) {
+        if (status == MemberStatus.UP) {
+            return HealthResult.healthy();
+        }
         // Neither waiting nor a restart helps a node that is cut off.
         String action = status == MemberStatus.UNREACHABLE
                 ? "Start any members that are down. " + BuiltInProblem.UNREACHABLE.action()
@@ -100,7 +121,10 @@ public final class ClusterStateCheck implements HealthCheck {
                 .withAction(action);
     }
 
-    /** Returns the last state of the cluster; empty before the first. One volatile read. */
+    /**
+     * Returns the last state of the cluster; empty before the first. Until the host lists this node, it is a member that is joining. One volatile
+     * read.
+     */
     public Optional<ClusterState> latest() {
         return Optional.ofNullable(latest);
     }

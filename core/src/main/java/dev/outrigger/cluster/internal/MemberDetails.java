@@ -1,10 +1,14 @@
 package dev.outrigger.cluster.internal;
 
+import dev.outrigger.health.internal.BuiltInProblem;
+import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.ShardReport;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a member reports about its own readiness and problems. Immutable.
@@ -16,6 +20,7 @@ import java.util.Optional;
  * @param problems what is wrong there, the most important first
  * @param led the shards that it leads; none if it has an older version, or if their ids are too many or local
  * @param named the numbers of its shards if they are named. Their ids are local, so it tells none
+ * @param faultExpected whether its only fault is normal for now, so that the others need not warn about it
  */
 public record MemberDetails(
         boolean ready,
@@ -24,7 +29,8 @@ public record MemberDetails(
         Optional<Boolean> shardsAllowRestart,
         List<MemberProblem> problems,
         ShardIdSet led,
-        Optional<NamedCounts> named) {
+        Optional<NamedCounts> named,
+        boolean faultExpected) {
 
     static final JsonSchema SCHEMA = JsonSchema.object()
             .field("ready", JsonSchema.bool())
@@ -36,6 +42,7 @@ public record MemberDetails(
             .optional(
                     "named_shards",
                     JsonSchema.object().field("open", JsonSchema.integer()).field("impaired", JsonSchema.integer()))
+            .optional("fault_expected", JsonSchema.bool())
             .named("MemberDetails");
 
     public MemberDetails {
@@ -44,6 +51,17 @@ public record MemberDetails(
 
     /** How many named shards are open on a member, and how many of those are not healthy or have no leader. */
     public record NamedCounts(int open, int impaired) {}
+
+    /**
+     * Tells whether the only fault of a node is a recovery that has not stalled, or a shard provider whose last states still count. A provider
+     * may be slow while it hands over shards.
+     */
+    public static boolean isFaultExpected(HealthReport report) {
+        ShardReport shards = report.shards();
+        boolean recovers = shards.isOnlyRecovering() && !shards.recovery().isStalled();
+        boolean unread = shards.fault().isPresent() && !shards.degrades();
+        return (recovers || unread) && MemberProblem.reasons(report).equals(Set.of(BuiltInProblem.SHARDS.label()));
+    }
 
     void write(JsonWriter json) {
         json.field("ready", ready)
@@ -54,6 +72,9 @@ public record MemberDetails(
                 .field("led", led.toString());
         named.ifPresent(counts -> json.object(
                 "named_shards", fields -> fields.field("open", counts.open()).field("impaired", counts.impaired())));
+        if (faultExpected) {
+            json.field("fault_expected", true);
+        }
     }
 
     static MemberDetails read(JsonObject json) {
@@ -69,6 +90,7 @@ public record MemberDetails(
                 json.optionalObject("named_shards")
                         .map(counts -> new NamedCounts(
                                 Math.toIntExact(counts.longValue("open")),
-                                Math.toIntExact(counts.longValue("impaired")))));
+                                Math.toIntExact(counts.longValue("impaired")))),
+                json.optionalBoolean("fault_expected").orElse(false));
     }
 }

@@ -10,8 +10,9 @@ import java.net.ProtocolException;
  *
  * @param cause a clause that can follow "because"
  * @param action what to do, in whole sentences
+ * @param isRejection whether one side does not accept the other's certificate or credentials, which no start explains
  */
-public record PeerFault(String cause, String action) {
+public record PeerFault(String cause, String action, boolean isRejection) {
 
     private static final String ADDRESS = "the member's address in /health/cluster";
 
@@ -34,6 +35,14 @@ public record PeerFault(String cause, String action) {
             "Check that the member's machine is running, that its process is not frozen or overloaded, and that no firewall"
                     + " drops the traffic to its sidecar's port.");
 
+    public PeerFault(String cause, String action) {
+        this(cause, action, false);
+    }
+
+    private static PeerFault rejection(String cause, String action) {
+        return new PeerFault(cause, action, true);
+    }
+
     /** Returns the fault of a peer that has given no complete HTTP answer. */
     static PeerFault of(IOException failure) {
         if (failure instanceof ProtocolException) {
@@ -52,11 +61,11 @@ public record PeerFault(String cause, String action) {
                         "Start the member. If it is already running, check its address and port in /health/cluster.");
             case UNKNOWN_HOST -> new PeerFault(cause.clause(), "Check " + ADDRESS + ", and DNS.");
             case UNTRUSTED ->
-                new PeerFault(
+                rejection(
                         "this node does not accept its certificate",
                         "Check the certificate of the member's sidecar. " + cause.remedy());
             case TLS ->
-                new PeerFault(
+                rejection(
                         cause.clause(),
                         "Check that the member's sidecar uses TLS, and that it accepts this node's client certificate.");
             case UNKNOWN ->
@@ -77,11 +86,11 @@ public record PeerFault(String cause, String action) {
     static PeerFault ofStatus(int status) {
         return switch (status) {
             case 401 ->
-                new PeerFault(
+                rejection(
                         "its health is unknown, because it does not accept this node's credentials (401)",
                         "Give this node a token or a client certificate for other members that this member accepts.");
             case 403 ->
-                new PeerFault(
+                rejection(
                         "its health is unknown, because it denies this node access (403)",
                         "On that member, give this node's credentials read permission, and allow this node's IP address.");
             case 404 ->

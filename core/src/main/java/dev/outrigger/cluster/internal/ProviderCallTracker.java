@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,11 +21,23 @@ public final class ProviderCallTracker {
     /** The start time of each running call. */
     private final Map<Object, Long> running = new ConcurrentHashMap<>();
 
+    private volatile BooleanSupplier starting = () -> false;
+
     /**
      * @param nanoTime monotonic, in nanoseconds
      */
     public ProviderCallTracker(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+    }
+
+    /** Sets what tells whether the node is starting. Call it before the first request. */
+    public void excuseWhile(BooleanSupplier nodeIsStarting) {
+        starting = nodeIsStarting;
+    }
+
+    /** Tells whether a failure of the provider is normal for now. If it lasts, the calls in the background warn about it. */
+    public boolean isExcused() {
+        return starting.getAsBoolean();
     }
 
     /**

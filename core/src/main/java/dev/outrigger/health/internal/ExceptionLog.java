@@ -15,7 +15,9 @@ import java.util.concurrent.Callable;
  * <p>Each exception is logged once for each failure, which lasts until a call returns. Exceptions are the same if they and their causes have the
  * same types and places. Their messages do not count, since those often contain a time or an id.
  *
- * <p>Used by one call after the other, except for {@link #close()}.
+ * <p>During the {@link StartGrace}, an exception gets one line of information, and its warning is held back.
+ *
+ * <p>Safe for use by any thread.
  */
 final class ExceptionLog {
 
@@ -32,13 +34,19 @@ final class ExceptionLog {
     private final String subject;
     private final PauseAwareClock clock;
 
-    /** The origins of the exceptions that were logged since a call last returned. */
+    /** The origins of the exceptions that got a warning since a call last returned. Guarded by this. */
     private final Set<List<String>> logged = new HashSet<>();
 
-    /** Elapsed time. */
+    /** Elapsed time. Guarded by this. */
     private long periodStart;
 
+    /** Guarded by this. */
     private int loggedInPeriod;
+
+    /** Whether an exception during the start has got its line. The calls that use it never overlap. */
+    private boolean informed;
+
+    private volatile StartGrace startGrace = StartGrace.none();
     private volatile boolean closed;
 
     /**
@@ -49,15 +57,21 @@ final class ExceptionLog {
         this.clock = clock;
     }
 
+    /** Lets the start hold back the warnings. Call it before the first call. */
+    void excuseDuring(StartGrace grace) {
+        startGrace = grace;
+    }
+
     /** Returns a call that logs what the given one throws, even after its timeout, and throws it again. */
     <T> Callable<T> around(Callable<T> call) {
         return () -> {
+            boolean starting = startGrace.isRunning();
             try {
                 T result = call.call();
-                logged.clear();
+                endFailure();
                 return result;
             } catch (Throwable thrown) {
-                log(thrown);
+                log(thrown, starting);
                 throw thrown;
             }
         };
@@ -68,22 +82,44 @@ final class ExceptionLog {
         closed = true;
     }
 
-    private void log(Throwable thrown) {
+    private void endFailure() {
+        if (informed) {
+            startGrace.withdraw(this);
+        }
+        synchronized (this) {
+            logged.clear();
+        }
+    }
+
+    private void log(Throwable thrown, boolean starting) {
         try {
-            long now = clock.elapsedNanos();
-            if (loggedInPeriod == 0 || now - periodStart >= PERIOD.toNanos()) {
-                periodStart = now;
-                loggedInPeriod = 0;
-            }
-            if (!closed && loggedInPeriod < MAX_IN_PERIOD && logged.add(originOf(thrown))) {
-                loggedInPeriod++;
-                LogEntry.warn(LOG)
-                        .causeWithStack(thrown)
-                        .log(subject + " threw an exception, which is logged once for each failure.");
+            List<String> origin = originOf(thrown);
+            if (!starting || !startGrace.hold(this, () -> warn(thrown, origin))) {
+                warn(thrown, origin);
+            } else if (!informed && !closed) {
+                informed = true;
+                LOG.info(
+                        "{} threw an exception while the node starts: {}",
+                        subject,
+                        DetailSanitizer.truncate(thrown.toString()));
             }
         } catch (RuntimeException | Error e) {
             // The exception is faulty, or there is no memory. It matters more that the call fails with its own
             // exception.
+        }
+    }
+
+    private synchronized void warn(Throwable thrown, List<String> origin) {
+        long now = clock.elapsedNanos();
+        if (loggedInPeriod == 0 || now - periodStart >= PERIOD.toNanos()) {
+            periodStart = now;
+            loggedInPeriod = 0;
+        }
+        if (!closed && loggedInPeriod < MAX_IN_PERIOD && logged.add(origin)) {
+            loggedInPeriod++;
+            LogEntry.warn(LOG)
+                    .causeWithStack(thrown)
+                    .log(subject + " threw an exception, which is logged once for each failure.");
         }
     }
 

@@ -26,9 +26,15 @@ public final class FlawWarnings {
     private final Map<ReportFlaw, Long> seenAt = new TreeMap<>();
 
     private volatile List<String> warnings = List.of();
+    private volatile StartGrace startGrace = StartGrace.none();
 
     FlawWarnings(PauseAwareClock clock) {
         this.clock = clock;
+    }
+
+    /** Lets the start delay the warnings about flaws that are normal then. */
+    void excuseDuring(StartGrace grace) {
+        startGrace = grace;
     }
 
     /** Replaces the flaws of a source by those of its latest report. */
@@ -38,6 +44,9 @@ public final class FlawWarnings {
         }
         long now = clock.elapsedNanos();
         found.items().forEach((flaw, item) -> {
+            if (startGrace.isRunning() && isNormalAtStart(flaw)) {
+                return;
+            }
             Long last = seenAt.put(flaw, now);
             if (last == null || (!current.contains(flaw) && now - last > QUIET_TIME.toNanos())) {
                 LogEntry entry = LogEntry.warn(LOG);
@@ -49,6 +58,13 @@ public final class FlawWarnings {
         current.removeIf(flaw -> flaw.source() == source);
         current.addAll(found.items().keySet());
         warnings = current.stream().map(ReportFlaw::warning).toList();
+    }
+
+    /** Tells whether a provider has the flaw until its engine has started. The others are mistakes in its code. */
+    private static boolean isNormalAtStart(ReportFlaw flaw) {
+        return flaw == ReportFlaw.TOTAL_UNKNOWN
+                || flaw == ReportFlaw.LISTENER_REFUSED
+                || flaw == ReportFlaw.REPLICA_LOST;
     }
 
     /** One volatile read. */

@@ -61,6 +61,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final RepeatingThread thread = new RepeatingThread("outrigger-monitor", LOG, RETRY_DELAY, this::tick);
     private final Runnable wake = thread::wake;
     private final TransitionHistory transitions = new TransitionHistory();
+    private final StartGrace startGrace;
     private final TransitionLog log;
     private final ReportPublisher publisher = new ReportPublisher();
     private final Object lock = new Object();
@@ -120,9 +121,11 @@ public final class HealthMonitor implements AutoCloseable {
                 : HostCalls.NEVER_PAUSED;
         gates = builder.monitoredGates();
         provider = Optional.ofNullable(builder.provider);
+        startGrace = new StartGrace(clock::elapsedNanos);
         flawWarnings = new FlawWarnings(clock);
+        flawWarnings.excuseDuring(startGrace);
         shardPoller = builder.shardPoller(clock, flawWarnings);
-        log = new TransitionLog(builder.member);
+        log = new TransitionLog(builder.member, new ExpectedProblems(startGrace, checks));
         trafficRule = builder.trafficRule();
         heartbeatAt = clock.elapsedNanos();
         report = newReport(0);
@@ -130,9 +133,11 @@ public final class HealthMonitor implements AutoCloseable {
         for (ScheduledCheck check : checks) {
             check.onChange(() -> callSoon(check));
             check.admitBy(hostCalls);
+            check.excuseDuring(startGrace);
         }
         if (shardPoller != null) {
             shardPoller.admitBy(hostCalls);
+            shardPoller.excuseDuring(startGrace);
         }
     }
 
@@ -160,6 +165,7 @@ public final class HealthMonitor implements AutoCloseable {
             startedAt = clock.elapsedNanos();
             startCalled = true;
             wakeAt = startedAt;
+            startGrace.start();
             if (gates.isAnyClosed()) {
                 log.write(List.of(TransitionHistory.ofStart(report)), report);
             }
@@ -175,6 +181,11 @@ public final class HealthMonitor implements AutoCloseable {
     /** Tells whether {@link #close()} has been called. Takes no lock. */
     public boolean isClosed() {
         return closed;
+    }
+
+    /** Tells whether the {@link StartGrace} is running. Takes no lock. */
+    public boolean isStarting() {
+        return startGrace.isRunning();
     }
 
     /** Returns the nanoseconds since the start; zero before. Takes no lock. */
@@ -297,6 +308,7 @@ public final class HealthMonitor implements AutoCloseable {
             String name, CheckOptions options, HealthCheck check, HostCalls admission) {
         ScheduledCheck scheduled = new ScheduledCheck(name, options, check, clock);
         scheduled.admitBy(admission);
+        scheduled.excuseDuring(startGrace);
         synchronized (lock) {
             allChecks.add(scheduled);
         }
@@ -420,6 +432,7 @@ public final class HealthMonitor implements AutoCloseable {
     /** Looks for the changes of which nothing tells the monitor. */
     private boolean isReportOutdated() {
         return unpublished
+                || startGrace.untilLimit() <= 0
                 || !flawWarnings.warnings().equals(report.flaws())
                 || gates.haveChangedSince(report)
                 || trafficRule.get().memberUp() != report.trafficRule().memberUp();
@@ -438,7 +451,7 @@ public final class HealthMonitor implements AutoCloseable {
 
     private long untilNextEvent(long now) {
         long wait = unpublished || gates.isAnyClosed() ? REPUBLISH_INTERVAL : MAX_WAIT;
-        wait = Math.min(wait, hostCalls.untilChange());
+        wait = Math.min(wait, Math.min(hostCalls.untilChange(), startGrace.untilLimit()));
         boolean running = shardPoller != null && shardPoller.isAwaited();
         if (shardPoller != null) {
             wait = Math.min(wait, shardPoller.nextEventAt() - now);
@@ -474,6 +487,9 @@ public final class HealthMonitor implements AutoCloseable {
         HealthReport next = newReport(heartbeat);
         List<Transition> changes = transitions.recordChanges(report, next);
         if (!closed) {
+            if (startCalled) {
+                startGrace.observe(report, next);
+            }
             // Before the listeners, which may wait for these lines and then end the process.
             log.write(changes, next);
         }

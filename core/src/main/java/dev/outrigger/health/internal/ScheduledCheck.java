@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
@@ -104,6 +105,22 @@ final class ScheduledCheck implements CallSchedule {
         if (!(check instanceof LibraryNamedCheck)) {
             hostCalls = admission;
         }
+    }
+
+    /** Tells whether the check may fail until the engine has started. Of the library's checks, only that of the cluster asks the engine. */
+    boolean needsEngine() {
+        return !(check instanceof LibraryNamedCheck) || options.scope() == CheckScope.CLUSTER;
+    }
+
+    /** Lets the start hold back the warnings about exceptions, if the check needs the engine. */
+    void excuseDuring(StartGrace startGrace) {
+        if (needsEngine()) {
+            exceptions.excuseDuring(startGrace);
+        }
+    }
+
+    String subject() {
+        return CheckReport.REASON_PREFIX + name;
     }
 
     /**

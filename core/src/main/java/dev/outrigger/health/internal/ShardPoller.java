@@ -99,6 +99,11 @@ final class ShardPoller implements CallSchedule {
         hostCalls = admission;
     }
 
+    /** Lets the start hold back the warnings about exceptions. */
+    void excuseDuring(StartGrace startGrace) {
+        exceptions.excuseDuring(startGrace);
+    }
+
     /** Applies the present pause, as {@link ScheduledCheck#follow} does. */
     void follow(Optional<CallPause> present, long pausedNanos, boolean overrun) {
         paused = present.isPresent();

@@ -21,4 +21,10 @@ public record Transition(
         String to,
         String reason,
         String explanation,
-        List<String> stack) {}
+        List<String> stack) {
+
+    /** Returns this change at another level, and without the advice. */
+    Transition withoutAdvice(Level newLevel) {
+        return new Transition(time, newLevel, subject, from, to, reason, reason, stack);
+    }
+}

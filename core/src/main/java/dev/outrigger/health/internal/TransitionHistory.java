@@ -12,6 +12,12 @@ final class TransitionHistory {
 
     static final String TRAFFIC = "traffic";
 
+    static final String HEALTH = "health";
+    static final String READY = "ready";
+
+    /** Stands for the earlier state of a problem that was normal at first. */
+    private static final String EXPECTED = "expected";
+
     private static final String ACCEPTED = "accepted";
     private static final String REFUSED = "refused";
     static final int MAX_ENTRIES = 64;
@@ -52,38 +58,66 @@ final class TransitionHistory {
         for (int i = 0; i < after.checks().size(); i++) {
             addCheck(found, after, before.checks().get(i), after.checks().get(i));
         }
-        HealthStatus health = after.status();
-        if (before.status() != health) {
-            Level level = switch (health) {
-                case HEALTHY -> Level.INFO;
-                case DEGRADED -> levelOfDegraded(after);
-                case UNHEALTHY -> Level.ERROR;
-            };
-            found.add(change(
-                    after,
-                    level,
-                    "health",
-                    before.status().label(),
-                    health.label(),
-                    VerdictExplanation.notHealthy(after, false),
-                    VerdictExplanation.notHealthy(after, true)));
+        if (before.status() != after.status()) {
+            found.add(ofHealth(after, before.status().label()));
         }
         if (before.isReady() && !after.isReady()) {
-            // A drain is intended, so it gets no warning.
-            Level level = after.reasons().equals(List.of("draining")) ? Level.INFO : Level.WARN;
-            found.add(change(
-                    after,
-                    level,
-                    "ready",
-                    "ready",
-                    "not_ready",
-                    VerdictExplanation.notReady(after, false),
-                    VerdictExplanation.notReady(after, true)));
+            found.add(ofNotReady(after, READY));
         } else if (!before.isReady() && after.isReady()) {
-            found.add(change(after, Level.INFO, "ready", "not_ready", "ready", "", ""));
+            found.add(change(after, Level.INFO, READY, "not_ready", READY, "", ""));
         }
         addTraffic(found, before, after);
         return found;
+    }
+
+    /** Describes each problem of a report, as if it had just begun. */
+    static List<Transition> problemsOf(HealthReport report) {
+        List<Transition> problems = new ArrayList<>();
+        for (CheckReport check : report.checks()) {
+            if (check.degrades()) {
+                problems.add(ofCheck(report, EXPECTED, check));
+            }
+        }
+        if (report.status() != HealthStatus.HEALTHY) {
+            problems.add(ofHealth(report, EXPECTED));
+        }
+        if (!report.isReady()) {
+            problems.add(ofNotReady(report, EXPECTED));
+        }
+        if (!report.takesTraffic() && !report.isDraining()) {
+            String why = VerdictExplanation.refusesTraffic(report);
+            problems.add(change(report, Level.WARN, TRAFFIC, EXPECTED, REFUSED, why, why));
+        }
+        return problems;
+    }
+
+    private static Transition ofHealth(HealthReport report, String from) {
+        Level level = switch (report.status()) {
+            case HEALTHY -> Level.INFO;
+            case DEGRADED -> levelOfDegraded(report);
+            case UNHEALTHY -> Level.ERROR;
+        };
+        return change(
+                report,
+                level,
+                HEALTH,
+                from,
+                report.status().label(),
+                VerdictExplanation.notHealthy(report, false),
+                VerdictExplanation.notHealthy(report, true));
+    }
+
+    private static Transition ofNotReady(HealthReport report, String from) {
+        // A drain is intended, so it gets no warning.
+        Level level = report.reasons().equals(List.of("draining")) ? Level.INFO : Level.WARN;
+        return change(
+                report,
+                level,
+                READY,
+                from,
+                "not_ready",
+                VerdictExplanation.notReady(report, false),
+                VerdictExplanation.notReady(report, true));
     }
 
     /**
@@ -140,13 +174,17 @@ final class TransitionHistory {
 
     /** Describes a check of a report, which had another status or another cause before. */
     static Transition ofCheck(HealthReport report, CheckStatus before, CheckReport check) {
+        return ofCheck(report, before.label(), check);
+    }
+
+    private static Transition ofCheck(HealthReport report, String from, CheckReport check) {
         VerdictExplanation explanation = VerdictExplanation.of(check);
         boolean isHealthy = check.status() == CheckStatus.HEALTHY;
         return new Transition(
                 report.time(),
                 level(report, check),
                 check.reasonCode(),
-                before.label(),
+                from,
                 check.status().label(),
                 isHealthy ? "" : explanation.message(),
                 isHealthy ? "" : explanation.text(),

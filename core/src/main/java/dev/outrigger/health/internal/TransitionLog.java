@@ -11,23 +11,28 @@ final class TransitionLog {
     private static final Log LOG = Log.of("outrigger.health");
 
     private final String member;
+    private final ExpectedProblems expected;
     private final CauseChangeDetector causes = new CauseChangeDetector();
 
     /**
      * @param member the name of this node
      */
-    TransitionLog(String member) {
+    TransitionLog(String member, ExpectedProblems expected) {
         this.member = member;
+        this.expected = expected;
     }
 
     /** Logs the changes that have led to a report. */
     void write(List<Transition> transitions, HealthReport report) {
         try {
             for (Transition change : transitions) {
-                write(change, report);
+                write(expected.adjust(change, report), report);
             }
             for (Transition change : causes.takeDue(report)) {
-                write(change, report);
+                write(expected.adjust(change, report), report);
+            }
+            for (Transition problem : expected.takeOverdue(report)) {
+                write(problem, report);
             }
         } catch (OutOfMemoryError e) {
             // It matters more that the report is published.

@@ -111,12 +111,21 @@ final class ProviderExecutor {
         } catch (Throwable failure) {
             // Any exception of the host fails this request only.
             finish(call);
-            LOG.warn("The host's {} provider failed, so a request is answered with 503.", provider, failure);
+            logFailure(failure);
             call.result()
                     .completeExceptionally(
                             busy(
                                     "The host's " + provider
                                             + " provider has failed. Try again. If it keeps failing, the outrigger.cluster log has its error."));
+        }
+    }
+
+    private void logFailure(Throwable failure) {
+        String format = "The host's {} provider failed, so a request is answered with 503.";
+        if (callTracker.isExcused()) {
+            LOG.debug(format, provider, failure);
+        } else {
+            LOG.warn(format, provider, failure);
         }
     }
 
@@ -139,6 +148,14 @@ final class ProviderExecutor {
             lane.addSpareThread();
             waiting.forEach(other -> other.result().completeExceptionally(notResponding()));
             waiting.clear();
+            logOverdue();
+        }
+    }
+
+    private void logOverdue() {
+        if (callTracker.isExcused()) {
+            LOG.info("The {} provider does not respond while the node starts", provider);
+        } else {
             LOG.warn(
                     "The {} provider does not respond, so requests of this kind fail until it does. Take a thread dump with"
                             + " jstack to see what it waits for. If this lasts, restart the node.",

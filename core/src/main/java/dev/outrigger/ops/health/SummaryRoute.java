@@ -123,7 +123,8 @@ public final class SummaryRoute implements Handler {
                 shardsAllowRestart.get(),
                 problems,
                 shards.led(),
-                shards.named());
+                shards.named(),
+                MemberDetails.isFaultExpected(report));
     }
 
     @Override

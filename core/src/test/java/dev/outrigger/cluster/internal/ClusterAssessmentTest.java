@@ -183,7 +183,14 @@ class ClusterAssessmentTest {
                 true,
                 Optional.empty(),
                 Optional.of(new MemberDetails(
-                        ready, takesTraffic, 2, Optional.of(true), List.of(), ShardIdSet.NONE, Optional.empty())));
+                        ready,
+                        takesTraffic,
+                        2,
+                        Optional.of(true),
+                        List.of(),
+                        ShardIdSet.NONE,
+                        Optional.empty(),
+                        false)));
     }
 
     @Test
@@ -195,7 +202,8 @@ class ClusterAssessmentTest {
                 Optional.of(true),
                 List.of(),
                 ShardIdSet.NONE,
-                Optional.of(new MemberDetails.NamedCounts(1, 0)));
+                Optional.of(new MemberDetails.NamedCounts(1, 0)),
+                false);
         MemberSummary named = new MemberSummary(OverallStatus.HEALTHY, "", true, Optional.empty(), Optional.of(counts));
         assessment.addAnswer("n1", MemberStatus.UP, named);
         assessment.addPeer("n2", MemberStatus.UP, peer(false, named));
@@ -259,7 +267,7 @@ class ClusterAssessmentTest {
                 true,
                 Optional.of(new ShardSummary(0, ShardIdSet.NONE, ShardIdSet.NONE, ShardIdSet.NONE, new TreeMap<>())),
                 Optional.of(new MemberDetails(
-                        true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE, Optional.empty())));
+                        true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE, Optional.empty(), false)));
         assessment.addAnswer("n1", MemberStatus.UP, ready);
         assessment.addPeer("n2", MemberStatus.UP, peer(false, ready));
         assessment.addPeer("n3", MemberStatus.UNREACHABLE, Optional.empty());

@@ -20,7 +20,7 @@ class ClusterHealthLogTest {
     private final LogCapture events = LogCapture.of("outrigger.health", Level.INFO);
 
     private Optional<ClusterHealth> health = Optional.empty();
-    private final ClusterHealthLog log = new ClusterHealthLog("node-1", () -> health);
+    private final ClusterHealthLog log = new ClusterHealthLog("node-1", () -> health, () -> 0);
 
     /** Runs the check once with these members away. */
     private void checkWithout(String... away) {

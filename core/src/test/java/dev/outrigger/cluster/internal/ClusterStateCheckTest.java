@@ -50,6 +50,21 @@ class ClusterStateCheckTest {
     }
 
     @Test
+    void aNodeThatIsNotListedIsJoiningAtFirstAndRemovedLater() throws Exception {
+        provider.members = List.of(PEER);
+        assertThat(stateCheck.check().status()).isEqualTo(HealthStatus.UNHEALTHY);
+        assertThat(stateCheck.check().message()).hasValue("This node has not joined its cluster yet.");
+        assertThat(stateCheck.latest().map(ClusterState::selfStatus)).hasValue(MemberStatus.JOINING);
+        assertThat(stateCheck.isSelfUp()).isFalse();
+
+        check(SELF, PEER);
+        check(PEER);
+
+        assertThat(stateCheck.check().message()).hasValue("The cluster reports this member as removed.");
+        assertThat(stateCheck.latest().map(ClusterState::selfStatus)).hasValue(MemberStatus.REMOVED);
+    }
+
+    @Test
     void addedRemovedAndChangedMembersAreCounted() throws Exception {
         check(SELF);
         assertThat(stateCheck.changes()).as("the first look").isZero();

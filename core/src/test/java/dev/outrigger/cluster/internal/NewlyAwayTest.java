@@ -22,8 +22,8 @@ class NewlyAwayTest {
             "All is well",
             true,
             Optional.empty(),
-            Optional.of(
-                    new MemberDetails(true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE, Optional.empty())));
+            Optional.of(new MemberDetails(
+                    true, true, 0, Optional.of(true), List.of(), ShardIdSet.NONE, Optional.empty(), false)));
 
     private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
     private MemberStatus n2 = MemberStatus.UP;

@@ -52,7 +52,8 @@ class PeerSummaryCheckTest {
                                     "",
                                     Optional.of(new MemberProblem.Since(Instant.EPOCH, true)))),
                     ShardIdSet.parse("0-1,7"),
-                    Optional.empty())));
+                    Optional.empty(),
+                    false)));
 
     private ServerSocket peer;
 

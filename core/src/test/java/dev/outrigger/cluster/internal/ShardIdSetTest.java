@@ -54,8 +54,8 @@ class ShardIdSetTest {
     void aSummaryThatWouldBeTooLargeLacksOnlyItsShards() {
         String text = "語".repeat(1_024);
         List<MemberProblem> problems = Collections.nCopies(5, new MemberProblem("check:disk", text, text, ""));
-        Optional<MemberDetails> details = Optional.of(
-                new MemberDetails(false, false, 0, Optional.empty(), problems, ShardIdSet.NONE, Optional.empty()));
+        Optional<MemberDetails> details = Optional.of(new MemberDetails(
+                false, false, 0, Optional.empty(), problems, ShardIdSet.NONE, Optional.empty(), false));
         ShardSummary ids = everySecondOf65536Shards();
         TreeMap<Integer, String> names = new TreeMap<>();
         IntStream.range(0, 200).forEach(id -> names.put(id, "n".repeat(256)));

@@ -112,7 +112,7 @@ class ExceptionLogTest {
         monitor.healthMonitor.close();
         monitor.executor.runAll();
 
-        assertThat(check.calls()).isOne();
+        assertThat(check.calls()).isEqualTo(2);
         assertThat(withStack()).isEmpty();
     }
 
@@ -133,14 +133,17 @@ class ExceptionLogTest {
         shards.failWith(new IllegalStateException("no states", new ConnectException("Connection refused")));
         ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().shards(shards));
 
-        monitor.advanceAndRun(Duration.ofSeconds(20));
+        monitor.advanceAndRun(StartGrace.LIMIT.plusSeconds(20));
 
         assertThat(withStack()).singleElement().asString().startsWith("The shard provider threw");
         assertThat(log.text()).contains("Caused by: java.net.ConnectException");
     }
 
     private ManualMonitor start(CheckOptions options) {
-        return new ManualMonitor(HealthMonitor.builder().check("database", options, check));
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder().check("database", options, check));
+        monitor.runDueChecks(); // The check passes, which ends the start.
+        monitor.clock.advance(options.interval());
+        return monitor;
     }
 
     private HealthResult query() throws SQLException {

@@ -124,7 +124,7 @@ class TransitionLogTest {
 
         assertThat(lines(monitor))
                 .endsWith(
-                        "WARN node-1: the node is degraded and not ready: check:disk: read-only",
+                        "INFO node-1: the node is degraded and not ready: check:disk: read-only",
                         "INFO node-1: the node refuses traffic at /health/quick: check:disk: read-only");
     }
 
@@ -232,8 +232,12 @@ class TransitionLogTest {
     }
 
     private ManualMonitor startFailing(CheckOptions options, Supplier<String> message) {
+        ManualMonitor monitor = start(options);
+        monitor.advanceAndRun(options.interval().multipliedBy(options.rise())); // The passes end the start.
         check.setCheck(() -> HealthResult.unhealthy(message.get()));
-        return start(options);
+        monitor.advanceAndRun(options.interval());
+        events.clear();
+        return monitor;
     }
 
     @Test

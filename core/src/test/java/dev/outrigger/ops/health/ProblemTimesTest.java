@@ -88,7 +88,7 @@ class ProblemTimesTest {
     private Instant tells(MemberProblem... problems) {
         OverallStatus health = problems.length == 0 ? OverallStatus.HEALTHY : OverallStatus.DEGRADED;
         MemberDetails details = new MemberDetails(
-                true, true, 0, Optional.empty(), List.of(problems), ShardIdSet.NONE, Optional.empty());
+                true, true, 0, Optional.empty(), List.of(problems), ShardIdSet.NONE, Optional.empty(), false);
         return observe(
                 health, Optional.of(new MemberSummary(health, "", false, Optional.empty(), Optional.of(details))));
     }

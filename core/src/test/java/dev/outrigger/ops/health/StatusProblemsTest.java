@@ -84,7 +84,7 @@ class StatusProblemsTest {
 
     private void tells(String address, MemberStatus status, MemberProblem... problems) {
         MemberDetails details = new MemberDetails(
-                false, false, 0, Optional.of(true), List.of(problems), ShardIdSet.NONE, Optional.empty());
+                false, false, 0, Optional.of(true), List.of(problems), ShardIdSet.NONE, Optional.empty(), false);
         rows.add(new MemberRow(
                 address,
                 status,

@@ -72,7 +72,7 @@ class StatusTextTest {
                 true,
                 Optional.empty(),
                 Optional.of(new MemberDetails(
-                        true, true, 1, Optional.of(false), List.of(), ShardIdSet.NONE, Optional.empty())));
+                        true, true, 1, Optional.of(false), List.of(), ShardIdSet.NONE, Optional.empty(), false)));
         MemberHealth away = new MemberHealth(
                 "n2",
                 MemberStatus.UNREACHABLE,
