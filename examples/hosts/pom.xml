@@ -21,6 +21,7 @@
         <module>kafka</module>
         <module>streams</module>
         <module>cassandra</module>
+        <module>pekko</module>
         <module>spring-boot-3</module>
         <module>spring-boot-4</module>
         <module>tomcat</module>
@@ -44,6 +45,7 @@
         <cassandra.version>5.0.9</cassandra.version>
         <junit.version>6.1.3</junit.version>
         <kafka.version>4.4.0</kafka.version>
+        <pekko.version>1.7.1</pekko.version>
         <tomcat.version>10.1.55</tomcat.version>
         <zookeeper.version>3.9.6</zookeeper.version>
 

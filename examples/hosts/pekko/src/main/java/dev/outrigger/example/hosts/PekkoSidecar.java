@@ -1,0 +1,83 @@
+package dev.outrigger.example.hosts;
+
+import static dev.outrigger.health.CheckOptions.liveness;
+import static dev.outrigger.health.HealthResult.healthy;
+import static dev.outrigger.health.HealthResult.unhealthy;
+import static org.apache.pekko.actor.CoordinatedShutdown.jvmExitReason;
+
+import dev.outrigger.cluster.ClusterState;
+import dev.outrigger.cluster.Member;
+import dev.outrigger.cluster.MemberStatus;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.netty.OpsSidecarBuilder;
+import dev.outrigger.shard.NamedShard;
+import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.shard.ShardRule;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.sharding.ShardRegion;
+import org.apache.pekko.cluster.sharding.ShardRegion.ShardRegionStats;
+import org.apache.pekko.pattern.Patterns;
+
+/**
+ * What the sidecar knows of a member of a Pekko cluster.
+ *
+ * @param region the shard region of this member
+ * @param replayed how much each shard that is loading its state has read so far
+ * @param opsUrl gives the URL of a member's sidecar
+ */
+record PekkoSidecar(Cluster cluster, ActorRef region, Map<String, Long> replayed, Function<Address, String> opsUrl) {
+
+    OpsSidecarBuilder builder() {
+        return OpsSidecar.builder(cluster.selfAddress().hostPort())
+                .check("member", liveness(), () -> cluster.isTerminated() ? unhealthy("downed or removed") : healthy())
+                .cluster(this::state)
+                .shards(ShardProvider.named(this::shards))
+                .shardRule(ShardRule.none()) // A member forwards messages while its own shards recover.
+                .whenDrained(() -> CoordinatedShutdown.get(cluster.system())
+                        .runAll(jvmExitReason())
+                        .toCompletableFuture()
+                        .join());
+    }
+
+    private List<NamedShard> shards() {
+        var answer = Patterns.ask(region, ShardRegion.getRegionStatsInstance(), Duration.ofSeconds(5));
+        var stats = (ShardRegionStats) answer.toCompletableFuture().join();
+        return stats.getStats().keySet().stream().map(this::shard).toList();
+    }
+
+    private NamedShard shard(String name) {
+        NamedShard shard = NamedShard.of(name).movable();
+        Long done = replayed.get(name);
+        return done == null ? shard : shard.recovering(done, 0);
+    }
+
+    private ClusterState state() {
+        var state = cluster.state();
+        List<Member> members = new ArrayList<>();
+        state.getMembers().forEach(member -> members.add(member(member)));
+        var leader = Optional.ofNullable(state.getLeader()).map(address -> new NodeAddress(address.toString()));
+        return new ClusterState(member(cluster.selfMember()).uniqueAddress(), leader, members);
+    }
+
+    private Member member(org.apache.pekko.cluster.Member member) {
+        MemberStatus status = switch (member.status().toString()) {
+            case "Up" -> cluster.state().getUnreachable().contains(member) ? MemberStatus.UNREACHABLE : MemberStatus.UP;
+            case "WeaklyUp" -> MemberStatus.WEAKLY_UP;
+            case "PreparingForShutdown", "ReadyForShutdown" -> MemberStatus.LEAVING;
+            default -> MemberStatus.valueOf(member.status().toString().toUpperCase(Locale.ROOT));
+        };
+        return Member.of(member.address().toString(), member.uniqueAddress().longUid(), status)
+                .opsUrl(opsUrl.apply(member.address()));
+    }
+}
