@@ -51,8 +51,8 @@ public final class LogCapture extends AppenderBase<ILoggingEvent> implements Aut
 
     /** Captures a logger and those below it. Their events no longer reach the loggers above. */
     public static LogCapture of(String logger, Level level) {
+        awaitWritten(); // First, because SLF4J gives out substitutes while the log thread initializes it.
         LogCapture log = new LogCapture(logger);
-        awaitWritten();
         log.setContext(log.logger.getLoggerContext());
         log.start();
         log.logger.setLevel(level);
