@@ -16,11 +16,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * Measures the CPU time of one poll of named shards, and of the same shards with {@link ShardProvider#of}. Both hosts list them in the same
- * random order, and create each state and each name anew, as an engine's {@code toString()} does. The two take turns.
+ * random order, and take turns. They either create each state and each name anew, as an engine's {@code toString()} does, or keep them.
  */
 public final class ShardPollTimer {
 
@@ -32,32 +34,39 @@ public final class ShardPollTimer {
 
     /** Prints the medians and their ratios. */
     public static void main(String[] args) throws InterruptedException {
-        double few = compare(10_000);
-        double many = compare(100_000);
-        System.out.printf(Locale.ROOT, "named, 100,000 : 10,000 shards = %.1f%n", many / few);
+        for (boolean anew : List.of(true, false)) {
+            System.out.println(anew ? "The host builds its list at each call" : "The host keeps its list");
+            double few = compare(10_000, anew);
+            double many = compare(100_000, anew);
+            System.out.printf(Locale.ROOT, "  named, 100,000 : 10,000 shards = %.1f%n", many / few);
+        }
     }
 
     /** Returns the milliseconds for the named shards. */
-    private static double compare(int shards) throws InterruptedException {
+    private static double compare(int shards, boolean anew) throws InterruptedException {
         List<Integer> ids = new ArrayList<>(IntStream.range(0, shards).boxed().toList());
         Collections.shuffle(ids, new Random(1));
-        try (Polls named = new Polls(ShardProvider.named(() ->
-                        ids.stream().map(id -> NamedShard.of("orders-" + id)).toList()));
-                Polls numbered = new Polls(ShardProvider.of(
-                        shards, () -> ids.stream().map(ShardPollTimer::state).toList()))) {
+        Supplier<List<NamedShard>> names = host(ids, id -> NamedShard.of("orders-" + id), anew);
+        try (Polls named = new Polls(ShardProvider.named(names::get));
+                Polls numbered = new Polls(ShardProvider.of(shards, host(ids, ShardPollTimer::state, anew)))) {
             for (int i = 0; i < WARM_UPS + POLLS; i++) {
                 named.poll();
                 numbered.poll();
             }
             System.out.printf(
                     Locale.ROOT,
-                    "CPU of a poll of %,d shards, named : numbered = %.2f : %.2f ms = %.2f%n",
+                    "  CPU of a poll of %,d shards, named : numbered = %.2f : %.2f ms = %.2f%n",
                     shards,
                     named.medianMillis(),
                     numbered.medianMillis(),
                     named.medianMillis() / numbered.medianMillis());
             return named.medianMillis();
         }
+    }
+
+    private static <T> Supplier<List<T>> host(List<Integer> ids, Function<Integer, T> shard, boolean anew) {
+        List<T> kept = ids.stream().map(shard).toList();
+        return anew ? () -> ids.stream().map(shard).toList() : () -> kept;
     }
 
     private static ShardState state(int id) {
