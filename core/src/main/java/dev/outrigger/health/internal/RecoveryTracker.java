@@ -49,7 +49,7 @@ final class RecoveryTracker {
                     progress |= facts.done() > 0;
                 }
                 next.put(id, maximum);
-                recovering.add(new Recovering(name, facts, maximum));
+                recovering.add(new Recovering(ShardCounter.shownName(id, name), facts, maximum));
             } else if (maximum != null && status == ShardStatus.UNAVAILABLE) {
                 next.put(id, maximum); // The recovery has failed, and may start over.
             } else {

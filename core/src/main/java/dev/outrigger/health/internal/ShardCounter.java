@@ -133,7 +133,7 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
             long lastApplied) {
         count(status, leadership);
         if (recovery != null && facts != null) {
-            recovery.shard(id, shownName(id, name), status, facts);
+            recovery.shard(id, name, status, facts);
         }
         if ((status != ShardStatus.HEALTHY || leadership == Leadership.NONE)
                 && (facts == null || !facts.isRecovering())) {
@@ -176,7 +176,8 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
         return shownName(id, name) + (reason.isBlank() ? "" : " (" + reason + ")");
     }
 
-    private static String shownName(int id, String name) {
+    /** Returns what messages call a named shard. */
+    static String shownName(int id, String name) {
         return name.isEmpty() ? Integer.toString(id) : name;
     }
 
