@@ -21,7 +21,14 @@ public final class PekkoNode {
     private PekkoNode() {}
 
     public static void main(String[] args) throws Exception {
-        OpsSidecar sidecar = start(ActorSystem.create(Behaviors.empty(), "counters", ConfigFactory.load()));
+        ActorSystem<?> system = ActorSystem.create(Behaviors.empty(), "counters", ConfigFactory.load());
+        OpsSidecar sidecar;
+        try {
+            sidecar = start(system);
+        } catch (IOException | RuntimeException e) {
+            system.terminate(); // Otherwise a member without probes would stay in the cluster.
+            throw e;
+        }
         Runtime.getRuntime().addShutdownHook(new Thread(sidecar::close));
         System.out.println("Sidecar http://127.0.0.1:" + sidecar.address().getPort());
         Thread.currentThread().join();

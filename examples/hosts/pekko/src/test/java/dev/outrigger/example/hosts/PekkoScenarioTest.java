@@ -42,7 +42,7 @@ final class PekkoScenarioTest {
 
     /** A busy machine must not look like a dead member, and a dead one must outlast the 12 seconds in which any absence blocks restarts. */
     private static final List<String> TIMING = List.of(
-            "-Dnode.drain-delay=3s",
+            "-Dnode.drain-delay=5s",
             "-Dpekko.cluster.failure-detector.acceptable-heartbeat-pause=12s",
             "-Dpekko.cluster.split-brain-resolver.stable-after=8s",
             "-Dpekko.cluster.split-brain-resolver.down-all-when-unstable=off",
@@ -169,7 +169,7 @@ final class PekkoScenarioTest {
             patiently().until(() -> node.status(RESTART_SAFETY) == 200);
             int logged = node.log().length();
 
-            node.stop();
+            scenario.stop(node);
 
             NodeProcess other = running().get(0);
             assertThat(statusOf(node, other)).as("the status after a stop").isIn("exiting", "removed");

@@ -52,7 +52,6 @@ public final class StreamsNode {
     private static void start(String name, KafkaStreams streams, Settings settings) {
         Restorations restorations = new Restorations();
         streams.setGlobalStateRestoreListener(restorations);
-        streams.start();
         ReadinessGate joined = ReadinessGate.closed("joined", "waiting for the first assignment");
         CloseOptions leave = CloseOptions.groupMembershipOperation(LEAVE_GROUP).withTimeout(Duration.ofSeconds(10));
         OpsSidecar sidecar = OpsSidecar.builder(name)
@@ -64,10 +63,12 @@ public final class StreamsNode {
                 .settings(settings)
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(sidecar::close));
+        streams.start();
     }
 
     private static HealthResult alive(State state) {
-        return state.isRunningOrRebalancing() ? healthy() : unhealthy("The client is in the state " + state);
+        boolean works = state == State.CREATED || state.isRunningOrRebalancing();
+        return works ? healthy() : unhealthy("The client is in the state " + state);
     }
 
     private static List<NamedShard> shards(KafkaStreams streams, Restorations restorations, ReadinessGate joined) {

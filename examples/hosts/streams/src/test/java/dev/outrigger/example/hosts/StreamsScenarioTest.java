@@ -144,12 +144,13 @@ final class StreamsScenarioTest {
 
     private void rollingRestart() {
         for (NodeProcess node : scenario.nodes()) {
-            assertThat(node.stop()).as("exit code after SIGTERM").isEqualTo(143);
-            assertThat(scenario.haproxy().isUp(node)).isFalse();
+            int logged = node.log().length();
+            assertThat(scenario.stop(node)).as("exit code after SIGTERM").isEqualTo(143);
             awaitCounts(TIMES);
             start(node);
             awaitTasks();
             scenario.haproxy().awaitUp(node);
+            assertThat(node.log().substring(logged)).doesNotContain("WARN outrigger.health");
         }
         awaitWhole();
     }

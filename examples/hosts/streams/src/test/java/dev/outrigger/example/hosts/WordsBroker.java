@@ -71,7 +71,7 @@ final class WordsBroker implements AutoCloseable {
                         "application.server=127.0.0.1:" + node.port(),
                         "state.dir=" + node.data(),
                         "sidecar.port=" + node.opsPort(),
-                        "sidecar.drain-seconds=3",
+                        "sidecar.drain-seconds=5",
                         "session.timeout.ms=15000",
                         "heartbeat.interval.ms=1000",
                         "metadata.max.age.ms=2000",

@@ -57,9 +57,10 @@ public final class NodeProcess implements AutoCloseable {
                 jvm.options(JVM_OPTIONS).command()));
     }
 
-    /** Sends SIGTERM, waits until the process has ended, and returns its exit code. */
-    public int stop() {
+    /** Sends SIGTERM, runs an action, waits until the process has ended, and returns its exit code. */
+    int stop(Runnable meanwhile) {
         latest().terminate();
+        meanwhile.run();
         return latest().awaitEnd();
     }
 

@@ -1,5 +1,7 @@
 package dev.outrigger.example.hosts.scenario;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Programs;
 import java.io.IOException;
@@ -19,8 +21,15 @@ public final class Scenario implements AutoCloseable {
     private final Haproxy haproxy;
     private final Prometheus prometheus;
     private final OutageRecorder outages;
+    private final Predicate<NodeProcess> canServe;
 
-    private Scenario(List<NodeProcess> nodes, Haproxy haproxy, Prometheus prometheus, OutageRecorder outages) {
+    private Scenario(
+            List<NodeProcess> nodes,
+            Haproxy haproxy,
+            Prometheus prometheus,
+            OutageRecorder outages,
+            Predicate<NodeProcess> canServe) {
+        this.canServe = canServe;
         this.nodes = nodes;
         this.haproxy = haproxy;
         this.prometheus = prometheus;
@@ -50,7 +59,7 @@ public final class Scenario implements AutoCloseable {
         OutageRecorder outages = OutageRecorder.start(
                 haproxy::hasServer,
                 () -> nodes.stream().filter(NodeProcess::isRunning).anyMatch(canServe));
-        return new Scenario(nodes, haproxy, prometheus, outages);
+        return new Scenario(nodes, haproxy, prometheus, outages, canServe);
     }
 
     /** Returns all nodes, whether they run or not. */
@@ -67,6 +76,14 @@ public final class Scenario implements AutoCloseable {
     public void start(NodeProcess node, ChildJvm jvm) {
         node.start(jvm);
         prometheus.scrape(nodes.stream().filter(NodeProcess::wasStarted).toList());
+    }
+
+    /** Stops a node with SIGTERM, and returns its exit code. Fails unless the node still serves when HAProxy has dropped it. */
+    public int stop(NodeProcess node) {
+        return node.stop(() -> {
+            haproxy.awaitDown(node);
+            await(node + " serves while it drains").until(() -> canServe.test(node));
+        });
     }
 
     public Haproxy haproxy() {
