@@ -106,7 +106,8 @@ public final class ClusterStateCheck implements HealthCheck {
     private static HealthResult notJoined() {
         return HealthResult.unhealthy("This node has not joined its cluster yet.")
                 .withAction("Wait while it joins. If this lasts, make sure that the members which it is told to join"
-                        + " are running, and that it can reach them.");
+                        + " are running, and that it can reach them. If /cluster/members lists this node already, the host gives it"
+                        + " another address or uid there than it gives as its own.");
     }
 
     private static HealthResult resultOf(MemberStatus status) {

@@ -3,8 +3,10 @@ package dev.outrigger.health.internal;
 import dev.outrigger.health.HealthStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -23,11 +25,14 @@ final class ExpectedProblems {
 
     private final StartGrace startGrace;
 
-    /** The subjects that no start excuses, such as the check of the certificate. */
+    /** The subjects that no start excuses, such as the check of the certificate, or a check that has been healthy. */
     private final Set<String> neverExpected = new HashSet<>();
 
     /** The subjects that have a problem, but no warning about it. */
     private final Set<String> excused = new HashSet<>();
+
+    /** The uptime at which each subject last got a warning because its excuse had ended. */
+    private final Map<String, Duration> overdueAt = new HashMap<>();
 
     /** The uptime at which it was last logged that a recovery makes the node degraded. */
     private @Nullable Duration recoveryLoggedAt;
@@ -70,17 +75,27 @@ final class ExpectedProblems {
         boolean endsMuted = healthMuted && report.status() == HealthStatus.HEALTHY;
         healthMuted = false;
         if (onlyRecovers(report)) {
-            healthMuted = recoveryLoggedAt != null
-                    && report.uptime().minus(recoveryLoggedAt).compareTo(RECOVERY_QUIET_TIME) < 0;
+            healthMuted = isRecent(recoveryLoggedAt, report);
             recoveryLoggedAt = healthMuted ? recoveryLoggedAt : report.uptime();
         }
         return healthMuted || endsMuted;
     }
 
+    private static boolean isRecent(@Nullable Duration uptime, HealthReport report) {
+        return uptime != null && report.uptime().minus(uptime).compareTo(RECOVERY_QUIET_TIME) < 0;
+    }
+
     /** Returns the warnings about the problems that are no longer expected, and counts them as logged. Must be called with every report. */
     List<Transition> takeOverdue(HealthReport report) {
+        for (CheckReport check : report.checks()) {
+            if (startGrace.isRunning() && check.status() == CheckStatus.HEALTHY) {
+                neverExpected.add(check.reasonCode());
+            }
+        }
         for (String subject : NODE_SUBJECTS) {
-            if (isExcusedByRecovery(subject, report)) { // Also a problem that has begun for another reason.
+            // Also a problem that has begun for another reason. But a fault that comes and goes beside a recovery must
+            // not warn each time.
+            if (isExcusedByRecovery(subject, report) && !isRecent(overdueAt.get(subject), report)) {
                 excused.add(subject);
             }
         }
@@ -98,6 +113,7 @@ final class ExpectedProblems {
         for (Transition problem : TransitionHistory.problemsOf(report)) {
             if (problem.level() == Level.WARN && subjects.contains(problem.subject())) {
                 healthMuted &= !problem.subject().equals(TransitionHistory.HEALTH);
+                overdueAt.put(problem.subject(), report.uptime());
                 warnings.add(problem);
             }
         }

@@ -132,7 +132,8 @@ public final class StartGrace {
     }
 
     private static boolean hasRelapsed(HealthReport before, HealthReport next) {
-        return (before.isReady() && !next.isReady()) || (before.takesTraffic() && !next.takesTraffic());
+        boolean lost = (before.isReady() && !next.isReady()) || (before.takesTraffic() && !next.takesTraffic());
+        return lost && !next.waitsForRecovery(); // A node without shards is ready until its first ones arrive.
     }
 
     private synchronized List<Runnable> end(State result) {

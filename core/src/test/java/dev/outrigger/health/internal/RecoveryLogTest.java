@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.cluster.internal.MemberDetails;
+import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
@@ -54,6 +55,18 @@ class RecoveryLogTest {
 
         assertThat(warnings()).isEmpty();
         assertThat(log.messages()).hasSize(6).endsWith("INFO n1: the node takes traffic");
+    }
+
+    @Test
+    void aFaultThatComesAndGoesBesideARecoveryIsWarnedAboutOnce() {
+        start();
+
+        for (int round = 0; round < 6; round++) {
+            report(Duration.ofSeconds(2), ORDERS.recovering(round, 20), USERS);
+            report(Duration.ofSeconds(2), ORDERS.recovering(round, 20), USERS.leadership(Leadership.NONE));
+        }
+
+        assertThat(warnings()).singleElement().asString().contains("Shard users is without a leader");
     }
 
     @Test

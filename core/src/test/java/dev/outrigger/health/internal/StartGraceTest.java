@@ -12,6 +12,7 @@ import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,38 @@ class StartGraceTest {
         monitor.advanceAndRun(MOMENT);
 
         assertThat(warnings()).singleElement().asString().startsWith("WARN The shard provider threw");
+    }
+
+    @Test
+    void aCheckThatHasBeenHealthyIsWarnedAboutAtOnceWhileTheStartGoesOn() {
+        engineStarted = true;
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder()
+                .gate(ReadinessGate.closed("replay", "reading the log"))
+                .check(
+                        "disk",
+                        CheckOptions.readiness(),
+                        () -> engineStarted ? HealthResult.healthy() : HealthResult.unhealthy("read-only")));
+        monitor.advanceAndRun(MOMENT);
+
+        engineStarted = false;
+        monitor.advanceAndRun(MOMENT.multipliedBy(4));
+
+        assertThat(warnings()).singleElement().asString().contains("check:disk is unhealthy: read-only");
+    }
+
+    @Test
+    void theFirstShardsMayArriveAsRecoveringWhileACheckWarmsUp() {
+        List<NamedShard> shards = new ArrayList<>();
+        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder()
+                .shards(ShardProvider.named(() -> shards))
+                .check("cache", CheckOptions.readiness(), () -> HealthResult.degraded("warming")));
+        monitor.advanceAndRun(MOMENT);
+
+        shards.add(NamedShard.of("orders").recovering(1, 2));
+        monitor.advanceAndRun(MOMENT);
+
+        assertThat(monitor.report().isReady()).isFalse();
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
