@@ -9,14 +9,12 @@ import dev.outrigger.shard.NamedShard;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import kafka.cluster.Partition;
 import kafka.server.BrokerServer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
-import org.apache.kafka.server.HostedPartition;
 
 /** The partitions of which a broker has a replica. */
 record PartitionShards(BrokerServer broker) {
@@ -24,18 +22,21 @@ record PartitionShards(BrokerServer broker) {
     List<NamedShard> list() {
         TopicsImage topics = broker.metadataCache().currentImage().topics();
         List<NamedShard> shards = new ArrayList<>();
-        broker.replicaManager().allPartitions().forEach((name, hosted) -> {
+        broker.replicaManager().allPartitions().keySet().forEach(name -> {
             TopicImage topic = topics.getTopic(name.topic());
             PartitionRegistration known =
                     topic == null ? null : topic.partitions().get(name.partition());
-            if (known != null) { // It is null while a topic is being created or deleted.
-                shards.add(shard(name, hosted, known));
+            // While a topic is being created or deleted, its partitions lack the metadata or the log.
+            // They also lack the log if its directory has failed, even before Kafka marks them as offline.
+            boolean hasLog = broker.logManager().getLog(name).isPresent();
+            if (known != null && (hasLog || broker.logManager().hasOfflineLogDirs())) {
+                shards.add(shard(name, hasLog, known));
             }
         });
         return shards;
     }
 
-    private NamedShard shard(TopicPartition name, HostedPartition<Partition> hosted, PartitionRegistration known) {
+    private NamedShard shard(TopicPartition name, boolean hasLog, PartitionRegistration known) {
         NamedShard shard = NamedShard.of(name.toString()).leadership(leadership(known));
         if (known.replicas.length > 1) {
             int remoteInSync =
@@ -43,7 +44,7 @@ record PartitionShards(BrokerServer broker) {
             shard = shard.replicas(
                     known.leader == NO_LEADER ? 0 : remoteInSync, Math.min(minInSync(name), known.replicas.length));
         }
-        if (hosted instanceof HostedPartition.Offline) {
+        if (!hasLog) {
             return shard.status(UNAVAILABLE, "its log directory is offline");
         }
         if (known.leader == NO_LEADER) {
