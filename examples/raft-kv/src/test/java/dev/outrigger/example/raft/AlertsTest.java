@@ -100,7 +100,10 @@ class AlertsTest {
             awaitAlert(prometheus, "DataNodeMissing", "neglected");
             assertThat(prometheus.answer("ALERTS{alertname=\"DataNodeMissing\",job=\"raft-kv\"}"))
                     .endsWith("\"result\":[]}}");
-            assertThat(ALERT.matcher(rules).results().count()).isEqualTo(12);
+            // ShardRecoveryStalled needs named shards. It fires in the scenarios of Kafka Streams and Pekko.
+            assertThat(ALERT.matcher(rules).results().map(alert -> alert.group(1)))
+                    .filteredOn(name -> !name.equals("ShardRecoveryStalled"))
+                    .hasSize(12);
         }
     }
 
