@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.retention.RetentionText;
 import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
@@ -61,8 +62,8 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
         } catch (BadManifestException e) {
             throw unreadable(e, "If that manifest is lost for good, delete its backup");
         }
-        Map<BackupId, RetentionDecision> decisions =
-                Retention.decideWithAge(rule, backups, context.names().get(), repository.location());
+        Map<BackupId, RetentionDecision> decisions = Retention.decideWithAge(rule, backups);
+        RetentionText text = new RetentionText(context.names().get(), repository.location());
         String name = settings.policy().rule();
         return new RetentionPreview(
                 rule,
@@ -75,7 +76,7 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
                                         .filter(own -> own.value().equals(name))
                                         .isPresent(),
                                 decisions.get(backup.id()) instanceof Keep keep
-                                        ? Optional.of(keep.reason())
+                                        ? Optional.of(text.withAdvice(keep.reason()))
                                         : Optional.empty()))
                         .toList());
     }

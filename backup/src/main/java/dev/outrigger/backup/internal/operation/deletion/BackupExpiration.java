@@ -15,9 +15,11 @@ import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
+import dev.outrigger.backup.internal.repository.retention.KeepReason;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.retention.RetentionText;
 import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
@@ -183,13 +185,14 @@ public final class BackupExpiration {
                             String.valueOf(e.getMessage()),
                             "If that manifest is lost for good, delete its backup first"));
         }
-        Map<BackupId, String> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
+        Map<BackupId, KeepReason> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
         List<BackupId> selected = new ArrayList<>();
         List<Boolean> matches = repository.requests().map(newestFirst, backup -> isSelected(backup, selection));
         for (int i = 0; i < newestFirst.size(); i++) {
             WriterBackup backup = newestFirst.get(i);
             if (matches.get(i)) {
-                Optional<String> lastCopy = Optional.ofNullable(lastCopies.get(backup.id()));
+                Optional<String> lastCopy =
+                        Optional.ofNullable(lastCopies.get(backup.id())).map(RetentionText::clause);
                 lastCopy.ifPresent(reason -> control.log("backup " + backup.id() + " stays: " + reason));
                 if (lastCopy.isEmpty()) {
                     selected.add(backup.id());
@@ -254,12 +257,11 @@ public final class BackupExpiration {
     /** Returns the expired backups, the oldest first, so that an interrupted deletion leaves no gap. */
     private List<BackupId> expired(Optional<RetentionRule> rule, List<WriterBackup> backups) {
         List<BackupId> expired = new ArrayList<>();
-        Retention.decideWithAge(rule, backups, context.names().get(), repository.location())
-                .forEach((id, decision) -> {
-                    if (decision instanceof Delete) {
-                        expired.add(id);
-                    }
-                });
+        Retention.decideWithAge(rule, backups).forEach((id, decision) -> {
+            if (decision instanceof Delete) {
+                expired.add(id);
+            }
+        });
         Collections.reverse(expired);
         return expired;
     }

@@ -9,7 +9,9 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests;
+import dev.outrigger.backup.internal.repository.retention.KeepReason;
 import dev.outrigger.backup.internal.repository.retention.Retention;
+import dev.outrigger.backup.internal.repository.retention.RetentionText;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.spi.TableName;
@@ -95,7 +97,10 @@ final class LastCopyCheck {
     private void require(WriterBackup backup, List<WriterBackup> backups) throws IOException, RejectedRequestException {
         if (backup.copyBeforeChange().isPresent()) { // No other copy is as good.
             throw lastCopy(
-                    backup.id(), backup.copyBeforeChange().get().reason(), "Find out first which content is right");
+                    backup.id(),
+                    RetentionText.clause(new KeepReason.BeforeChange(
+                            backup.copyBeforeChange().get())),
+                    "Find out first which content is right");
         }
         Iterator<WriterBackup> others = backups.stream()
                 .filter(other -> !other.id().equals(backup.id()))
@@ -103,12 +108,12 @@ final class LastCopyCheck {
                 .iterator();
         List<WriterBackup> staying = new ArrayList<>();
         List<String> beingDeleted = new ArrayList<>();
-        Optional<String> lastCopy = Retention.lastCopy(backup, staying);
+        Optional<KeepReason> lastCopy = Retention.lastCopy(backup, staying);
         while (lastCopy.isPresent()) {
             if (!others.hasNext()) {
                 throw lastCopy(
                         backup.id(),
-                        lastCopy.get()
+                        RetentionText.clause(lastCopy.get())
                                 + (beingDeleted.isEmpty() ? "" : ", while " + beingDeleted + " are being deleted"),
                         Sentences.join(allLastCopies(backup, staying), "Make and verify a newer backup first"));
             }

@@ -7,11 +7,4 @@ import dev.outrigger.backup.spi.TableName;
  *
  * @param certain whether the backup is the one that a change record names, and is good
  */
-public record CopyBeforeChange(TableName table, boolean certain) {
-
-    /** Returns why the backup stays. */
-    public String reason() {
-        return (certain ? "it has" : "it may have") + " the earlier content of immutable files of table " + table
-                + " that have changed";
-    }
-}
+public record CopyBeforeChange(TableName table, boolean certain) {}

@@ -48,19 +48,6 @@ public record RetentionRule(
         return String.join(", ", settings().values());
     }
 
-    /** Tells why a backup with so few newer good ones stays. */
-    String whyRecent(long newerGood) {
-        String newer = (newerGood == 0 ? "no" : newerGood)
-                + (newerGood < 2 ? " good backup of this rule is newer" : " good backups of this rule are newer");
-        if (newerGood < keepLast) {
-            return KeepSetting.LAST.with(keepLast) + " (" + newer + ")";
-        }
-        return minAge.filter(any -> newerGood < scheduled)
-                .map(age -> KeepSetting.forAge(age) + " (" + newer + ", and the schedule makes " + scheduled
-                        + " in that time)")
-                .orElse(newer);
-    }
-
     RetentionRule withSuspension(Optional<String> reason) {
         return new RetentionRule(name, keepLast, scheduled, minAge, calendar, reason);
     }

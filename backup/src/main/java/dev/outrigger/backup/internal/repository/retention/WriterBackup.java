@@ -76,6 +76,11 @@ public record WriterBackup(
         return contents.origin().flatMap(BackupOrigin::rule);
     }
 
+    /** Tells whether the backup was made for a rule. */
+    boolean isOf(RetentionRule other) {
+        return rule().filter(other.name()::equals).isPresent();
+    }
+
     public List<TableName> tables() {
         return contents.tables();
     }

@@ -259,7 +259,9 @@ public final class WriterBackups {
         for (WriterIndexEntry entry : entries) {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
         }
-        return Retention.describe(rule, known(), context.names().get(), repository.location());
+        RetentionText text = new RetentionText(context.names().get(), repository.location());
+        return Retention.decide(rule, known()).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, decision -> text.describe(decision.getValue())));
     }
 
     private void readHolds(boolean hasCalendar) throws IOException {

@@ -28,6 +28,7 @@ import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.retention.RetentionText;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.TableName;
@@ -344,8 +345,11 @@ class BackupCatalogTest {
             cursor = page.next();
         } while (cursor.isPresent());
         WriterBackups stored = new WriterBackups(location.context(), repository, new WriterName(TestLocation.NODE));
+        RetentionText text = new RetentionText(LibraryNames.unchanged(), repository.location());
+        Map<BackupId, String> decided = new HashMap<>();
+        Retention.decide(rule, stored.read()).forEach((id, decision) -> decided.put(id, text.describe(decision)));
         assertThat(listed)
-                .isEqualTo(Retention.describe(rule, stored.read(), LibraryNames.unchanged(), repository.location()))
+                .isEqualTo(decided)
                 .containsEntry(new BackupId("b2"), "stays: it has the last good copy of table users")
                 .containsEntry(new BackupId("b3"), "retention rule default may delete it");
     }

@@ -79,12 +79,12 @@ final class DatedBackups {
 
     /** Returns the reasons of the backups that stay, by their sequence numbers. */
     static SortedMap<Long, String> kept(BackupPolicy policy, List<WriterBackup> backups) {
-        Map<BackupId, RetentionDecision> decisions = Retention.decide(
-                RetentionRule.of(policy), backups, LibraryNames.unchanged(), Location.parse("s3://bucket/backups"));
+        Map<BackupId, RetentionDecision> decisions = Retention.decide(RetentionRule.of(policy), backups);
+        RetentionText text = new RetentionText(LibraryNames.unchanged(), Location.parse("s3://bucket/backups"));
         SortedMap<Long, String> reasons = new TreeMap<>();
         for (WriterBackup backup : backups) {
             if (decisions.get(backup.id()) instanceof RetentionDecision.Keep keep) {
-                reasons.put(backup.sequence(), keep.reason());
+                reasons.put(backup.sequence(), text.withAdvice(keep.reason()));
             }
         }
         return reasons;

@@ -85,7 +85,7 @@ class RetentionTest {
     }
 
     private static Set<BackupId> deletable(RetentionRule rule, List<WriterBackup> backups) {
-        return Retention.decide(Optional.of(rule), backups, LibraryNames.unchanged(), LOCATION).entrySet().stream()
+        return Retention.decide(Optional.of(rule), backups).entrySet().stream()
                 .filter(decision -> decision.getValue() instanceof Delete)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -139,25 +139,23 @@ class RetentionTest {
 
     @Test
     void withoutARuleNothingIsDeleted() {
-        assertThat(Retention.decide(Optional.empty(), parse("a a a a a"), LibraryNames.unchanged(), LOCATION)
-                        .values())
+        assertThat(Retention.decide(Optional.empty(), parse("a a a a a")).values())
                 .allMatch(decision -> decision instanceof Keep);
     }
 
     @Test
     void theReasonIsGiven() {
-        assertThat(Retention.decide(
-                                Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"), LibraryNames.unchanged(), LOCATION)
+        assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"))
                         .values())
+                .map(new RetentionText(LibraryNames.unchanged(), LOCATION)::describe)
                 .containsExactly(
-                        new Keep("backup-keep-last=1 (no good backup of this rule is newer)"),
-                        new Keep("this node has no retention rule other"),
-                        new Keep("no retention rule applies to it"),
-                        new Delete(keepLast(1)),
-                        new Delete(keepLast(1)),
-                        new Keep(
-                                "it has the last verified copy of table a. Newer backups do not have table b."
-                                        + " If it was dropped on purpose: PUT /dropped-tables/b?location=file:///my%2520backups"));
+                        "stays: backup-keep-last=1 (no good backup of this rule is newer)",
+                        "stays: this node has no retention rule other",
+                        "stays: no retention rule applies to it",
+                        "retention rule default may delete it",
+                        "retention rule default may delete it",
+                        "stays: it has the last verified copy of table a. Newer backups do not have table b."
+                                + " If it was dropped on purpose: PUT /dropped-tables/b?location=file:///my%2520backups");
     }
 
     /** Random histories. After each collection the two copies of each table exist that existed before. */

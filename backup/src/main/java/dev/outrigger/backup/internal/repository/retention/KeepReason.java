@@ -1,0 +1,62 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.spi.TableName;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Why a backup stays. {@link Protections} finds the reasons, and {@link RetentionText} has their words. Immutable. */
+public sealed interface KeepReason {
+
+    /** The node's present data has neither made nor adopted the backup. */
+    record Foreign() implements KeepReason {}
+
+    /** @param rule for which the backup was made, and which this node does not have */
+    record NoRule(Optional<RuleName> rule) implements KeepReason {}
+
+    /** The backup has a table from before immutable files changed. */
+    record BeforeChange(CopyBeforeChange copy) implements KeepReason {}
+
+    /** @param reason why the backup stays among the backups of its hold */
+    record Held(KeepReason reason) implements KeepReason {}
+
+    /** @param certain false if the backup is not counted on, but may be good */
+    record LastGoodBackup(boolean certain) implements KeepReason {}
+
+    /**
+     * @param periods the settings and periods that keep the backup
+     * @param lastCopy that would keep the backup without the calendar. A period can last for years, and must not hide that newer backups
+     *     lack a table
+     */
+    record Calendar(String periods, Optional<LastCopy> lastCopy) implements KeepReason {}
+
+    /** Too few good backups of the rule are newer. */
+    record Recent(RetentionRule rule, long newerGood) implements KeepReason {}
+
+    /** @param missing a table of the backup that no newer backup has */
+    record LastCopy(Kind kind, TableName table, Optional<TableName> missing) implements KeepReason {
+
+        /** Which copy of the table the backup has. */
+        public enum Kind {
+            GOOD,
+            VERIFIED,
+            /** The backup is not verified, and its series has damage. */
+            GOOD_UNLESS_SERIES_DAMAGED_IT,
+            /** Not all its damage is known. */
+            POSSIBLY_GOOD,
+            /** Not all its damage is known. */
+            POSSIBLY_VERIFIED,
+            /** No backup has a good copy. */
+            DAMAGED
+        }
+    }
+
+    /** @param copy that the backup has if only foreign backups count */
+    record AmongForeign(LastCopy copy) implements KeepReason {}
+
+    /** The backup is from before the replacement notice that shows now. */
+    record BeforeNotice() implements KeepReason {}
+
+    /** @param isAgeKnown whether the store has told when it received this backup and the newest one */
+    record Young(Duration minAge, boolean isAgeKnown) implements KeepReason {}
+}

@@ -1,0 +1,139 @@
+package dev.outrigger.backup.internal.repository.retention;
+
+import dev.outrigger.backup.internal.host.calendar.DurationText;
+import dev.outrigger.backup.internal.repository.RepositoryFactory;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.AmongForeign;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeChange;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeNotice;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Calendar;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Foreign;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Held;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.LastCopy;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.LastGoodBackup;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Recent;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Young;
+import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
+import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.naming.LibraryNames;
+
+/**
+ * Tells people what retention has decided. Immutable.
+ *
+ * @param names gives the requests that a text advises
+ * @param location where the backups are, for those requests
+ */
+public record RetentionText(LibraryNames names, Location location) {
+
+    /** Returns the text for the list of backups. */
+    public String describe(RetentionDecision decision) {
+        if (decision instanceof Keep keep) {
+            return "stays: " + withAdvice(keep.reason());
+        }
+        RetentionRule rule = ((Delete) decision).rule();
+        return rule.suspension()
+                        .map(reason -> "stays while " + reason + "; then ")
+                        .orElse("")
+                + "retention rule " + rule.name() + " may delete it"
+                + rule.minAge()
+                        .map(age -> " once the newest backup is " + DurationText.of(age) + " newer ("
+                                + KeepSetting.forAge(age) + ")")
+                        .orElse("");
+    }
+
+    /** Returns the {@link #clause}, and what an operator can do so that a rule may delete the backup. */
+    public String withAdvice(KeepReason reason) {
+        return clause(reason) + advice(reason);
+    }
+
+    /** Returns words that can follow "since". */
+    public static String clause(KeepReason reason) {
+        if (reason instanceof Foreign) {
+            return "this node's present data has not made it";
+        } else if (reason instanceof NoRule none) {
+            return none.rule()
+                    .map(name -> "this node has no retention rule " + name)
+                    .orElse("no retention rule applies to it");
+        } else if (reason instanceof BeforeChange before) {
+            return (before.copy().certain() ? "it has" : "it may have")
+                    + " the earlier content of immutable files of table "
+                    + before.copy().table() + " that have changed";
+        } else if (reason instanceof Held held) {
+            return clause(held.reason()) + " from before a replacement notice, and later backups may be empty";
+        } else if (reason instanceof LastGoodBackup last) {
+            return (last.certain() ? "it is" : "it may be") + " the last good backup";
+        } else if (reason instanceof Calendar calendar) {
+            return calendar.periods()
+                    + calendar.lastCopy().map(copy -> "; " + clause(copy)).orElse("");
+        } else if (reason instanceof Recent recent) {
+            return whyRecent(recent.rule(), recent.newerGood());
+        } else if (reason instanceof LastCopy copy) {
+            return whichCopy(copy);
+        } else if (reason instanceof AmongForeign foreign) {
+            return clause(foreign.copy()) + " among the backups that this node's present data has not made";
+        } else if (reason instanceof BeforeNotice) {
+            return "it is older than the replacement notice";
+        }
+        Young young = (Young) reason;
+        return KeepSetting.forAge(young.minAge())
+                + (young.isAgeKnown()
+                        ? " (the newest backup is less than " + DurationText.of(young.minAge()) + " newer)"
+                        : " (its age is unknown)");
+    }
+
+    private static String whyRecent(RetentionRule rule, long newerGood) {
+        String newer = (newerGood == 0 ? "no" : newerGood)
+                + (newerGood < 2 ? " good backup of this rule is newer" : " good backups of this rule are newer");
+        if (newerGood < rule.keepLast()) {
+            return KeepSetting.LAST.with(rule.keepLast()) + " (" + newer + ")";
+        }
+        return rule.minAge()
+                .filter(any -> newerGood < rule.scheduled())
+                .map(age -> KeepSetting.forAge(age) + " (" + newer + ", and the schedule makes " + rule.scheduled()
+                        + " in that time)")
+                .orElse(newer);
+    }
+
+    private static String whichCopy(LastCopy copy) {
+        String table = " of table " + copy.table();
+        return switch (copy.kind()) {
+            case GOOD -> "it has the last good copy" + table;
+            case VERIFIED -> "it has the last verified copy" + table;
+            case GOOD_UNLESS_SERIES_DAMAGED_IT ->
+                "it may have the last good copy" + table + ", though its series has damage and it is not verified";
+            case POSSIBLY_GOOD -> "it may have the last good copy" + table + ", since not all its damage is known";
+            case POSSIBLY_VERIFIED ->
+                "it may have the last verified copy" + table + ", since not all its damage is known";
+            case DAMAGED -> "all copies" + table + " are damaged";
+        };
+    }
+
+    private String advice(KeepReason reason) {
+        if (reason instanceof Foreign || reason instanceof BeforeNotice) {
+            return ". No retention rule deletes it until the " + (reason instanceof Foreign ? "replacement " : "")
+                    + "notice is dismissed with " + dismissal() + ", or ends with a restore";
+        } else if (reason instanceof BeforeChange) {
+            return ". It stays until you remove their records, which " + request("GET", "/changed-files") + " lists";
+        } else if (reason instanceof Held) {
+            return ". It stays until the tables of these older backups are restored from them and backed up again, or until "
+                    + dismissal();
+        } else if (reason instanceof Calendar calendar) {
+            return calendar.lastCopy().map(this::advice).orElse("");
+        } else if (reason instanceof LastCopy copy) {
+            return copy.missing()
+                    .map(table -> ". Newer backups do not have table " + table + ". If it was dropped on purpose: "
+                            + request("PUT", "/dropped-tables/" + table.encoded()))
+                    .orElse("");
+        }
+        return "";
+    }
+
+    private String dismissal() {
+        return names.adminRequest("DELETE", "/replacement");
+    }
+
+    private String request(String method, String path) {
+        return RepositoryFactory.withLocation(names.adminRequest(method, path), location);
+    }
+}
