@@ -10,12 +10,11 @@ public final class JobTransferLock {
 
     private @Nullable StoreWaitTracker holder; // guarded by this
 
-    /**
-     * Takes the slot if it is free or its holder is stalled. Two stalled jobs never take it from each other, since both may still have threads at
-     * work.
-     */
+    /** Takes the slot unless the job must yield to its holder. */
     synchronized boolean tryTake(StoreWaitTracker job) {
-        if (holder == null || holder.hasEnded() || (holder.isStalled() && !job.isStalled())) {
+        JobPrecedence rule =
+                job.isStalled() ? JobPrecedence.STALLED_TRANSFER_TO_SAME_TYPE : JobPrecedence.TRANSFER_TO_SAME_TYPE;
+        if (holder == null || !rule.yieldsWhile(holder.activity())) {
             holder = job;
         }
         return job.equals(holder);

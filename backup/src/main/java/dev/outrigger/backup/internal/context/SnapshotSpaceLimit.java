@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskId;
@@ -156,9 +157,10 @@ public final class SnapshotSpaceLimit {
             }
         }
 
+        /** Tells whether other backups need not yield to this one. */
         private boolean waits() {
-            StoreWaitTracker watch = job.watch();
-            return waitsForRoom || watch.hasEnded() || watch.isStalled();
+            return !JobPrecedence.NEW_SNAPSHOT_TO_OTHER_BACKUP.yieldsWhile(
+                    waitsForRoom ? Activity.WAITS_FOR_SPACE : job.watch().activity());
         }
 
         private boolean leaveRoom(List<Share> others) {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -158,6 +159,13 @@ public final class StoreWaitTracker {
 
     public boolean isStalled() {
         return !ended && (failing.get() || isSilentFor(MAX_SILENCE));
+    }
+
+    Activity activity() {
+        if (isStalled()) {
+            return Activity.STALLED;
+        }
+        return ended ? Activity.ENDED : Activity.WORKING;
     }
 
     /** Tells whether the job waits for another job. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,9 @@ public final class TestRestorePreemption {
     }
 
     private synchronized boolean allLackSpace() {
-        return restores.stream().allMatch(restore -> lackingSpace.contains(restore) || restore.hasEnded());
+        return restores.stream()
+                .map(restore -> lackingSpace.contains(restore) ? Activity.WAITS_FOR_SPACE : restore.activity())
+                .noneMatch(JobPrecedence.RESTORE_WITHOUT_SPACE_TO_RESTORE::yieldsWhile);
     }
 
     /** Records that a test restore can have files on this node. */
@@ -76,7 +79,8 @@ public final class TestRestorePreemption {
 
     /** Stops a test restore that lacks space while a waiting restore or another test restore has files on this node. */
     public synchronized void throwIfSpaceIsShared() {
-        if (testRestores > 1 || !restores.isEmpty()) {
+        if (yieldsToTestRestores(JobPrecedence.TEST_RESTORE_WITHOUT_SPACE_TO_TEST_RESTORE, testRestores - 1)
+                || yieldsToRestores(JobPrecedence.TEST_RESTORE_WITHOUT_SPACE_TO_RESTORE)) {
             throw new JobStoppedException(Reason.RESTORING);
         }
     }
@@ -93,16 +97,24 @@ public final class TestRestorePreemption {
         return testRestore.retries().onlyWhile(Duration.ZERO, this::isFree);
     }
 
-    /** A restore that only waits for its store does not need the node. */
-    private synchronized boolean isFree() {
-        return restores.stream().allMatch(restore -> restore.isStalled() || restore.hasEnded());
+    private boolean isFree() {
+        return !yieldsToRestores(JobPrecedence.TEST_RESTORE_TO_RESTORE);
+    }
+
+    private synchronized boolean yieldsToRestores(JobPrecedence rule) {
+        return restores.stream().map(StoreWaitTracker::activity).anyMatch(rule::yieldsWhile);
+    }
+
+    /** A test restore counts as working for as long as it can have files. */
+    private static boolean yieldsToTestRestores(JobPrecedence rule, int others) {
+        return others > 0 && rule.yieldsWhile(Activity.WORKING);
     }
 
     /** Waits until stopped test restores have removed their files, or have taken too long for that. */
     synchronized void awaitTestRestores() throws InterruptedException {
         long end = System.nanoTime() + MAX_WAIT_NANOS;
         long left = MAX_WAIT_NANOS;
-        while (!restores.isEmpty() && testRestores > 0 && left > 0) {
+        while (!restores.isEmpty() && yieldsToTestRestores(JobPrecedence.RESTORE_WITHOUT_SPACE_TO_TEST_RESTORE, testRestores) && left > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
             left = end - System.nanoTime();
         }

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.context.JobPrecedence;
+import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.TableState;
@@ -87,16 +89,31 @@ public record BackupClaim(
         return isRequested && !after.contains(plan.restore());
     }
 
-    /** Tells whether a restore must wait for the backup. */
+    private JobPrecedence ruleOfRestore(RestorePlan plan) {
+        return precedes(plan)
+                ? JobPrecedence.RESTORE_TO_EARLIER_REQUESTED_BACKUP
+                : JobPrecedence.RESTORE_TO_OTHER_BACKUP;
+    }
+
+    private JobPrecedence ruleOfBackup(RestorePlan plan) {
+        if (!isRequested) {
+            return JobPrecedence.SCHEDULED_BACKUP_TO_RESTORE;
+        }
+        return precedes(plan)
+                ? JobPrecedence.REQUESTED_BACKUP_TO_LATER_RESTORE
+                : JobPrecedence.REQUESTED_BACKUP_TO_EARLIER_RESTORE;
+    }
+
+    /** Tells whether a restore must wait for the backup. A claim does not show whether its backup is stalled, so it counts as working. */
     public boolean holdsBack(RestorePlan plan) {
         return state != State.REVOKED
-                && precedes(plan)
+                && ruleOfRestore(plan).yieldsWhile(Activity.WORKING)
                 && shared(plan).anyMatch(table -> !table.state().isSettled());
     }
 
-    /** Tells whether the backup must not read its tables until a restore has ended. */
+    /** Tells whether the backup must not read its tables while a restore works. */
     boolean yieldsTo(RestorePlan plan) {
-        return !precedes(plan) && shared(plan).anyMatch(table -> !table.isDone(any -> true));
+        return ruleOfBackup(plan).yieldsWhile(Activity.WORKING) && shared(plan).anyMatch(table -> !table.isDone(any -> true));
     }
 
     /** Tells whether a restore invalidates the backup. Even a restore that should have waited can do so, if an earlier version runs it. */
@@ -111,9 +128,9 @@ public record BackupClaim(
         return !ids(unfinished).containsAll(passed) || unfinished.stream().anyMatch(this::isOvertakenBy);
     }
 
-    /** Tells whether the backup may begin while a restore is stalled. An operator's backup may not, since it is not repeated if overtaken. */
+    /** Tells whether the backup may begin while a restore is stalled. */
     boolean mayPass(RestorePlan plan) {
-        return !isRequested && !mayBeChangedBy(plan);
+        return !ruleOfBackup(plan).yieldsWhile(Activity.STALLED) && !mayBeChangedBy(plan);
     }
 
     private boolean mayBeChangedBy(RestorePlan plan) {

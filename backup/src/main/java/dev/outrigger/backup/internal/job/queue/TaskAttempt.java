@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
+import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
@@ -222,6 +223,10 @@ final class TaskAttempt implements TaskContext {
     /** Tells whether the task only waits for its store. */
     boolean isStalled() {
         return waitsFor == WaitPhase.STORE;
+    }
+
+    Activity activity() {
+        return isStalled() ? Activity.STALLED : Activity.WORKING;
     }
 
     /** Tells whether this attempt has ever stalled. If so, another task may have taken its place among the workers. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
+import dev.outrigger.backup.internal.context.JobPrecedence;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
@@ -148,18 +149,24 @@ final class TaskWorkers {
         List<TaskAttempt> others = running.values().stream()
                 .filter(attempt -> attempt.task().type().equals(task.type()))
                 .toList();
-        List<Task> stalled = others.stream()
-                .filter(TaskAttempt::isStalled)
-                .map(TaskAttempt::task)
+        List<TaskAttempt> passed = others.stream()
+                .filter(other -> !JobPrecedence.NEW_JOB_TO_SAME_TYPE.yieldsWhile(other.activity()))
                 .toList();
         if (task.cancelRequested() && task.state() == TaskState.PENDING) {
-            return stalled.stream().filter(Task::cancelRequested).noneMatch(other -> shareLocation(task, other));
+            return passed.stream()
+                    .filter(other -> other.task().cancelRequested())
+                    .noneMatch(other -> yieldsAtLocation(task, other));
         }
         int limit = types.find(task.type())
                 .map(entry -> entry.options().concurrency())
                 .orElse(Integer.MAX_VALUE);
-        return others.size() - Math.min(stalled.size(), MAX_STALLED) < limit
-                && stalled.stream().noneMatch(other -> shareLocation(task, other));
+        return others.size() - Math.min(passed.size(), MAX_STALLED) < limit
+                && passed.stream().noneMatch(other -> yieldsAtLocation(task, other));
+    }
+
+    private boolean yieldsAtLocation(Task task, TaskAttempt other) {
+        return JobPrecedence.NEW_JOB_TO_SAME_TYPE_AND_LOCATION.yieldsWhile(other.activity())
+                && shareLocation(task, other.task());
     }
 
     private boolean shareLocation(Task task, Task other) {
