@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
-import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
@@ -12,7 +11,6 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
@@ -248,13 +246,12 @@ public final class BackupRestoreOrder {
         return !plan.obstacles().isEmpty()
                 || awaited.filter(claim -> !isOwn(claim)).isPresent()
                 || Stream.concat(backup.stream(), RestoreTask.jobs(queue, plan.restore()).stream())
-                        .anyMatch(BackupRestoreOrder::waitsForStore);
+                        .anyMatch(this::waitsForStore);
     }
 
-    private static boolean waitsForStore(Task job) {
+    private boolean waitsForStore(Task job) {
         return job.state() == TaskState.PENDING
-                ? job.lastError().filter(StoreErrorFormat::describesWait).isPresent()
-                : WaitPhase.of(job.progress().phase()) == WaitPhase.STORE;
+                ? queue.lastErrorIsOutage(job) : queue.isStalled(job);
     }
 
     /** Tells whether this node knows that the claim of one of its jobs is revoked. Does not block. */

@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.Diagnosis;
@@ -48,6 +50,7 @@ final class LocationAccessMonitor {
     private final boolean onlyRead;
     private final RepositoryFactory repositories;
     private final WrittenLocations history;
+    private final TaskQueue queue;
     private final LongSupplier nanoTime;
     private final BackgroundCall<Optional<Finding>> call =
             new BackgroundCall<>("outrigger-backup-location", Optional.empty());
@@ -76,14 +79,14 @@ final class LocationAccessMonitor {
     LocationAccessMonitor(
             Location location,
             boolean onlyRead,
-            RepositoryFactory repositories,
-            WrittenLocations history,
-            LongSupplier nanoTime) {
+            JobServices services,
+            WrittenLocations history) {
         this.location = location;
         this.onlyRead = onlyRead;
-        this.repositories = repositories;
+        this.repositories = services.repositories();
         this.history = history;
-        this.nanoTime = nanoTime;
+        this.queue = services.queue();
+        this.nanoTime = services.nanoTime();
     }
 
     Location location() {
@@ -108,7 +111,7 @@ final class LocationAccessMonitor {
             return;
         }
         Optional<Finding> last = call.latest();
-        Optional<WrittenLocations.Write> write = history.latestWrite(location);
+        Optional<WrittenLocations.Write> write = history.latestWrite(location, queue::isStalled);
         boolean failed = last.flatMap(Finding::failure).isPresent();
         // A client may repeat a request that fails for a reason of its own, such as a forbidden prefix.
         boolean byRequest = requestFailed && !failed && (!afterRequest || hasLasted(INTERVAL_AFTER_FAILURE));

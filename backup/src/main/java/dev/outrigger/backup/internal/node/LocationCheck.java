@@ -48,7 +48,7 @@ public final class LocationCheck implements HealthCheck {
         this.accessChecks = locations.stream()
                 .distinct()
                 .map(location -> new LocationAccessMonitor(
-                        location, onlyRead.test(location), services.repositories(), history, services.nanoTime()))
+                        location, onlyRead.test(location), services, history))
                 .toList();
         this.started = started;
     }

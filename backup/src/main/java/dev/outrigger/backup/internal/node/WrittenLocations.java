@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -8,6 +7,7 @@ import dev.outrigger.task.TaskState;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,13 +23,12 @@ public record WrittenLocations(Supplier<Collection<Task>> jobs, Function<Task, O
     record Write(TaskId job, boolean succeeded, int waits) {}
 
     /** Returns the latest job at or below a location that has succeeded, failed or had to wait. */
-    Optional<Write> latestWrite(Location root) {
+    Optional<Write> latestWrite(Location root, Predicate<Task> isStalled) {
         return jobs.get().stream()
                 .filter(job -> job.state() == TaskState.COMPLETED
                         || job.state() == TaskState.FAILED
                         || (job.state() == TaskState.PENDING && job.waits() > 0)
-                        || (job.state() == TaskState.RUNNING
-                                && WaitPhase.of(job.progress().phase()) == WaitPhase.STORE))
+                        || isStalled.test(job))
                 .filter(job -> locationOf.apply(job).filter(root::contains).isPresent())
                 .findFirst()
                 .map(job -> new Write(job.id(), job.state() == TaskState.COMPLETED, job.waits()));

@@ -245,6 +245,7 @@ final class TaskAttempt implements TaskContext {
                 return;
             }
             int attempts = task.attempts() - (now != WaitPhase.NONE && task.maxAttempts() > 1 ? 1 : 0);
+            index.storeWaits().setStalled(task.id(), now == WaitPhase.STORE);
             try {
                 update(current -> TaskTransitions.recounted(
                         current, attempts, now.addTo(progress), index.clock().instant()));
@@ -264,6 +265,7 @@ final class TaskAttempt implements TaskContext {
         watch.end();
         synchronized (waitLock) {
             waitsFor = WaitPhase.NONE;
+            index.storeWaits().setStalled(task.id(), false);
         }
     }
 

@@ -9,9 +9,10 @@ import java.util.Locale;
  *
  * @param id increases with each event of a task, also over restarts
  * @param task the task after the event
+ * @param isStalled whether the task was running, and only waited for its store
  * @param line the text that the handler logged; empty for other kinds
  */
-public record TaskEvent(long id, Kind kind, Instant time, Task task, String line) {
+public record TaskEvent(long id, Kind kind, Instant time, Task task, boolean isStalled, String line) {
 
     /** What the event reports. */
     public enum Kind {

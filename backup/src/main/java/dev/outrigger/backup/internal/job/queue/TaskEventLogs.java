@@ -29,13 +29,19 @@ final class TaskEventLogs {
     /** Ended tasks that still have a log, the first one to remove at the head. Guarded by itself. */
     private final Deque<TaskId> ended = new ArrayDeque<>();
 
+    private final StoreWaits storeWaits;
+
+    TaskEventLogs(StoreWaits storeWaits) {
+        this.storeWaits = storeWaits;
+    }
+
     /** Publishes a new version of a task if its state has changed. */
     void publishChange(@Nullable Task before, Task now) {
         if (before != null && hasSameState(before, now)) {
             return;
         }
         if (now.state() == TaskState.RUNNING) {
-            logs.computeIfAbsent(now.id(), id -> new TaskEventLog(now));
+            logs.computeIfAbsent(now.id(), id -> new TaskEventLog(now, storeWaits));
         }
         TaskEventLog log = logs.get(now.id());
         if (log == null) {
@@ -99,7 +105,7 @@ final class TaskEventLogs {
     }
 
     private TaskEventLog logOf(Task task) {
-        TaskEventLog log = logs.computeIfAbsent(task.id(), id -> new TaskEventLog(task));
+        TaskEventLog log = logs.computeIfAbsent(task.id(), id -> new TaskEventLog(task, storeWaits));
         if (task.state().isFinal()) {
             markEnded(task.id());
         }
@@ -126,6 +132,8 @@ final class TaskEventLogs {
         static final int MAX_EVENTS = 256;
         private static final long IDS_PER_MILLISECOND = 1_000;
 
+        private final StoreWaits storeWaits;
+
         /** Oldest first. Guarded by this. */
         private final Deque<TaskEvent> events = new ArrayDeque<>();
 
@@ -136,13 +144,14 @@ final class TaskEventLogs {
         private long lastId;
 
         /** Creates a log. Its ids are higher than those of earlier logs of the same task, also in earlier processes. */
-        TaskEventLog(Task task) {
+        TaskEventLog(Task task, StoreWaits storeWaits) {
+            this.storeWaits = storeWaits;
             this.lastId = task.updatedAt().toEpochMilli() * IDS_PER_MILLISECOND;
         }
 
         synchronized void publish(Kind kind, Instant time, Task task, String line) {
             lastId++;
-            TaskEvent event = new TaskEvent(lastId, kind, time, task, line);
+            TaskEvent event = event(kind, time, task, line);
             events.addLast(event);
             if (events.size() > MAX_EVENTS) {
                 events.removeFirst();
@@ -155,6 +164,10 @@ final class TaskEventLogs {
             if (kind == Kind.END) {
                 notifyEnd();
             }
+        }
+
+        private TaskEvent event(Kind kind, Instant time, Task task, String line) {
+            return new TaskEvent(lastId, kind, time, task, storeWaits.isStalled(task), line);
         }
 
         private static boolean deliver(TaskEvent event, TaskListener listener) {
@@ -195,9 +208,9 @@ final class TaskEventLogs {
             if (seen.isPresent() && hasEventsSince(seen.getAsLong())) {
                 events.stream().filter(event -> event.id() > seen.getAsLong()).forEach(missed::add);
             } else {
-                missed.add(new TaskEvent(lastId, Kind.STATE, current.updatedAt(), current, ""));
+                missed.add(event(Kind.STATE, current.updatedAt(), current, ""));
                 if (current.state().isFinal()) {
-                    missed.add(new TaskEvent(lastId, Kind.END, current.updatedAt(), current, ""));
+                    missed.add(event(Kind.END, current.updatedAt(), current, ""));
                 }
             }
             return missed;

@@ -36,6 +36,7 @@ final class TaskIndex {
     private final InstantSource clock;
     private final DueTimes dueTimes;
     private final TaskEventLogs eventLogs;
+    private final StoreWaits storeWaits;
     private final int historyLimit;
     private final Function<Collection<Task>, Set<TaskId>> kept;
     private final SecureRandom random = new SecureRandom();
@@ -54,12 +55,14 @@ final class TaskIndex {
             InstantSource clock,
             DueTimes dueTimes,
             TaskEventLogs eventLogs,
+            StoreWaits storeWaits,
             int historyLimit,
             Function<Collection<Task>, Set<TaskId>> kept) {
         this.store = store;
         this.clock = clock;
         this.dueTimes = dueTimes;
         this.eventLogs = eventLogs;
+        this.storeWaits = storeWaits;
         this.historyLimit = historyLimit;
         this.kept = kept;
     }
@@ -71,6 +74,7 @@ final class TaskIndex {
      */
     synchronized void load() {
         for (Task task : store.load()) {
+            storeWaits.load(task);
             replace(task);
             lastId = Math.max(lastId, numberOf(task.id()));
         }
@@ -167,6 +171,7 @@ final class TaskIndex {
                 tasks.remove(task.id());
                 dueTimes.remove(task.id());
                 eventLogs.remove(task.id());
+                storeWaits.remove(task.id());
             }
         } catch (TaskStoreException e) {
             LOG.warn(
@@ -204,6 +209,10 @@ final class TaskIndex {
 
     DueTimes dueTimes() {
         return dueTimes;
+    }
+
+    StoreWaits storeWaits() {
+        return storeWaits;
     }
 
     InstantSource clock() {

@@ -58,7 +58,8 @@ public final class TaskQueue implements AutoCloseable {
     private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
     private final TaskIndex index;
-    private final TaskEventLogs eventLogs = new TaskEventLogs();
+    private final StoreWaits storeWaits = new StoreWaits();
+    private final TaskEventLogs eventLogs = new TaskEventLogs(storeWaits);
     private final JobPauses pauses = new JobPauses();
     private final TaskTypes types;
     private final TaskWorkers workers;
@@ -79,6 +80,7 @@ public final class TaskQueue implements AutoCloseable {
                 settings.clock,
                 new DueTimes(settings.clock, settings.nanoTime),
                 eventLogs,
+                storeWaits,
                 settings.historyLimit,
                 settings.kept);
         this.types = settings.types;
@@ -88,7 +90,7 @@ public final class TaskQueue implements AutoCloseable {
         this.workers = new TaskWorkers(
                 index,
                 types,
-                new TaskRunner(new Backoff(settings.random), pauses),
+                new TaskRunner(new Backoff(settings.random), pauses, storeWaits),
                 new TaskWorkers.Settings(
                         index.newId().value(),
                         settings.workers,
@@ -186,6 +188,21 @@ public final class TaskQueue implements AutoCloseable {
                 .limit(query.limit())
                 .map(workers::shown)
                 .toList();
+    }
+
+    /** Tells whether a task is running, and only waits for its store. Takes no lock. */
+    public boolean isStalled(Task task) {
+        return storeWaits.isStalled(task);
+    }
+
+    /** Tells whether a task is due, and waits for a stalled one at its location. Takes no lock. */
+    public boolean isBehindStalled(Task task) {
+        return workers.isBehindStalled(task);
+    }
+
+    /** Tells whether the last error of a task is a failure of its store that may be transient. Takes no lock. */
+    public boolean lastErrorIsOutage(Task task) {
+        return storeWaits.lastErrorIsOutage(task);
     }
 
     /** Returns the time by the clock of this queue. */

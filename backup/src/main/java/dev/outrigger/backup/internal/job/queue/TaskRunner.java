@@ -36,6 +36,7 @@ final class TaskRunner {
 
     private final Backoff backoff;
     private final JobPauses pauses;
+    private final StoreWaits storeWaits;
 
     /** Computes the next version of a task at the end of an attempt. */
     @FunctionalInterface
@@ -44,9 +45,10 @@ final class TaskRunner {
         Task apply(Task task, Instant now);
     }
 
-    TaskRunner(Backoff backoff, JobPauses pauses) {
+    TaskRunner(Backoff backoff, JobPauses pauses, StoreWaits storeWaits) {
         this.backoff = backoff;
         this.pauses = pauses;
+        this.storeWaits = storeWaits;
     }
 
     /** Runs a handler for one attempt. */
@@ -68,7 +70,7 @@ final class TaskRunner {
                     : outcomeOfException(attempt, e, UNEXPECTED);
         } catch (Throwable e) { // Any other Error is probably permanent, and must not end the worker thread.
             log(attempt, e, false);
-            return (task, now) -> TaskTransitions.failed(task, UNEXPECTED, now);
+            return (task, now) -> withCause(TaskTransitions.failed(task, UNEXPECTED, now), e);
         }
     }
 
@@ -98,14 +100,20 @@ final class TaskRunner {
             return outcomeOfException(attempt, failure, error);
         }
         if (failure.kind() == TaskFailure.Kind.WAITING && attempt.mayWait()) {
-            return outcomeOfWait(attempt, error, String.valueOf(failure.getCause()));
+            return outcomeOfWait(attempt, error, failure);
         }
         log(attempt, failure, false);
-        return (task, now) -> TaskTransitions.failed(task, error, now);
+        return (task, now) -> withCause(TaskTransitions.failed(task, error, now), failure);
     }
 
-    /** @param reason for the log: may contain paths of the machine */
-    private Outcome outcomeOfWait(TaskAttempt attempt, String error, String reason) {
+    /** Remembers the kind of failure that the last error of a task describes. */
+    private Task withCause(Task task, Throwable failure) {
+        storeWaits.setError(task.id(), failure instanceof TaskFailure ? failure.getCause() : null);
+        return task;
+    }
+
+    private Outcome outcomeOfWait(TaskAttempt attempt, String error, TaskFailure failure) {
+        String reason = String.valueOf(failure.getCause()); // Only for the log: it may contain paths of the machine.
         int waits = attempt.task().waits();
         if (waits % LOGGED_WAITS == 0 && !attempt.isStopping()) {
             entry(attempt.task())
@@ -114,7 +122,7 @@ final class TaskRunner {
         }
         return (task, now) -> task.cancelRequested() || attempt.isCanceled()
                 ? TaskTransitions.canceled(task, now)
-                : TaskTransitions.waiting(task, error, now.plus(backoff.delayAfterWaits(waits + 1)), now);
+                : withCause(TaskTransitions.waiting(task, error, now.plus(backoff.delayAfterWaits(waits + 1)), now), failure);
     }
 
     /** If the handler was asked to stop, the exception is the expected reaction and not a failure. */
@@ -126,14 +134,13 @@ final class TaskRunner {
             return TaskTransitions::released;
         }
         log(attempt, exception, attempt.task().attempts() < attempt.task().maxAttempts());
-        return (task, now) -> failedOrRescheduled(task, error, now);
+        return (task, now) -> task.cancelRequested()
+                ? TaskTransitions.canceled(task, now)
+                : withCause(failedOrRescheduled(task, error, now), exception);
     }
 
-    /** The task is tried again if it has attempts left and is not canceled. */
+    /** The task is tried again if it has attempts left. */
     private Task failedOrRescheduled(Task task, String error, Instant now) {
-        if (task.cancelRequested()) {
-            return TaskTransitions.canceled(task, now);
-        }
         return task.attempts() >= task.maxAttempts()
                 ? TaskTransitions.failed(task, error, now)
                 : TaskTransitions.rescheduled(task, error, now.plus(backoff.delayAfter(task.attempts())), now);

@@ -193,13 +193,19 @@ final class TaskWorkers {
     }
 
     private Task claim(Task task, Instant now) {
+        index.storeWaits().setStalled(task.id(), false); // The last process may have died during a wait.
         if (types.find(task.type()).isEmpty()) {
-            return TaskTransitions.failed(task, NO_HANDLER, now);
+            return failed(task, NO_HANDLER, now);
         }
         if (task.state() == TaskState.RUNNING && task.attempts() >= task.maxAttempts() && !task.cancelRequested()) {
-            return TaskTransitions.failed(task, PROCESS_DIED, now);
+            return failed(task, PROCESS_DIED, now);
         }
         return TaskTransitions.claimed(task, lease(now), now);
+    }
+
+    private Task failed(Task task, String error, Instant now) {
+        index.storeWaits().setError(task.id(), null);
+        return TaskTransitions.failed(task, error, now);
     }
 
     private void run(Task claimed) {
@@ -302,14 +308,16 @@ final class TaskWorkers {
      * counts as stalled too, and lets other jobs run.
      */
     Task shown(Task stored) {
-        boolean isBehind = index.dueTimes().isDue(stored.id())
-                && running.values().stream()
-                        .filter(TaskAttempt::isStalled)
-                        .map(TaskAttempt::task)
-                        .anyMatch(other -> other.type().equals(stored.type()) && shareLocation(stored, other));
-        return isBehind
+        return isBehindStalled(stored)
                 ? TaskTransitions.withProgress(stored, stored.attempts(), WaitPhase.STORE.addTo(stored.progress()))
                 : withProgress(stored);
+    }
+
+    boolean isBehindStalled(Task task) {
+        return index.dueTimes().isDue(task.id())
+                && running.values().stream()
+                        .filter(TaskAttempt::isStalled)
+                        .anyMatch(other -> other.task().type().equals(task.type()) && yieldsAtLocation(task, other));
     }
 
     boolean isIdle() {

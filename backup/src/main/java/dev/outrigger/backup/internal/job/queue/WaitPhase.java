@@ -22,7 +22,7 @@ public enum WaitPhase {
         this.words = words;
     }
 
-    /** Decodes the phase of a task of this node or of another member. */
+    /** Decodes the phase of a task of another member or of an earlier process. For its own tasks, a node asks its queue. */
     public static WaitPhase of(String phase) {
         if (phase.startsWith(STORE.words)) {
             return STORE;

@@ -149,9 +149,11 @@ public final class HttpMemberClient implements MemberClient {
     public Progress poll(NodeAddress member, ShardBackupRequest request, String job) throws IOException {
         if (member.equals(placement.self())) {
             Optional<Task> task = queue.find(new TaskId(job));
-            return task.isPresent()
-                    ? progress(JsonReader.object(JobJson.of(task.get()), PeerClient.MAX_RESPONSE_BYTES), request)
-                    : UNKNOWN;
+            if (task.isEmpty()) {
+                return UNKNOWN;
+            }
+            JsonObject own = JsonReader.object(JobJson.of(queue, task.get()), PeerClient.MAX_RESPONSE_BYTES);
+            return progress(own, queue.isStalled(task.get()) || queue.isBehindStalled(task.get()), request);
         }
         PeerClient.Response response = send(member, "/jobs/" + job, new byte[0]);
         if (response.status() == NOT_FOUND) {
@@ -160,10 +162,19 @@ public final class HttpMemberClient implements MemberClient {
         if (response.status() != OK) {
             throw new PeerException(response.error());
         }
-        return progress(response.json(), request);
+        JsonObject other = response.json();
+        return progress(other, waitsForStore(other), request);
     }
 
-    private static Progress progress(JsonObject job, ShardBackupRequest request) throws IOException {
+    /** Reads the phase, since that is where members of all releases report it. */
+    private static boolean waitsForStore(JsonObject job) {
+        return job.optionalObject("progress")
+                .flatMap(progress -> progress.optionalString("phase"))
+                .filter(phase -> WaitPhase.of(phase) == WaitPhase.STORE)
+                .isPresent();
+    }
+
+    private static Progress progress(JsonObject job, boolean waits, ShardBackupRequest request) throws IOException {
         return switch (field(job, "state")) {
             case "completed" -> parseResult(job.optionalObject("result"), request);
             case "failed" -> new Failed(job.optionalString("last_error").orElse("Its log has the reason."));
@@ -173,9 +184,7 @@ public final class HttpMemberClient implements MemberClient {
                         .map(progress -> new Running(
                                 progress.longValue("done_bytes"),
                                 progress.optionalLong("total_bytes"),
-                                progress.optionalString("phase")
-                                        .filter(text -> WaitPhase.of(text) == WaitPhase.STORE)
-                                        .isPresent()))
+waits))
                         .orElseGet(Running::new);
         };
     }

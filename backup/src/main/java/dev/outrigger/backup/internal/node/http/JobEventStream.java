@@ -67,7 +67,7 @@ record JobEventStream(TaskQueue queue, TaskId id, OptionalLong lastEventId) impl
 
     private static JsonWriter.Part data(TaskEvent event) {
         return switch (event.kind()) {
-            case STATE, END -> json -> JobJson.write(json, event.task(), shortResult(event));
+            case STATE, END -> json -> JobJson.write(json, event.task(), event.isStalled(), shortResult(event));
             case PROGRESS -> TaskCodec.progressFields(event.task().progress());
             case LOG -> json -> json.field("time", event.time()).field("line", event.line());
         };

@@ -3,10 +3,9 @@ package dev.outrigger.backup.internal.node.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.job.queue.TaskCodec;
-import dev.outrigger.backup.internal.job.queue.WaitPhase;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.util.Optional;
 
 /** Writes a task as JSON, without its payload and the saved state of its handler. Clients see it as a job. */
@@ -14,16 +13,16 @@ public final class JobJson {
 
     private JobJson() {}
 
-    public static byte[] of(Task task) {
-        return JsonWriter.object(json -> write(json, task));
+    public static byte[] of(TaskQueue queue, Task task) {
+        return JsonWriter.object(json -> write(json, queue, task));
     }
 
-    static void write(JsonWriter json, Task task) {
-        write(json, task, task.result().json());
+    static void write(JsonWriter json, TaskQueue queue, Task task) {
+        write(json, task, queue.isStalled(task), task.result().json());
     }
 
     /** @param result the result to show, as JSON */
-    static void write(JsonWriter json, Task task, Optional<String> result) {
+    static void write(JsonWriter json, Task task, boolean isStalled, Optional<String> result) {
         json.field("id", task.id().value())
                 .field("type", task.type())
                 .field("state", task.state().label())
@@ -37,7 +36,7 @@ public final class JobJson {
                 .field("updated_at", task.updatedAt())
                 .field("finished_at", task.finishedAt().orElse(null))
                 .encodedField("result", result.orElse("null").getBytes(UTF_8));
-        if (task.state() == TaskState.RUNNING && WaitPhase.of(task.progress().phase()) == WaitPhase.STORE) {
+        if (isStalled) {
             json.field("waits_for_store", true);
         }
     }

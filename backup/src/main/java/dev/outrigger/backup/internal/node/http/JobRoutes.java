@@ -169,7 +169,7 @@ public final class JobRoutes {
     private Handler changeHandler(Function<TaskId, Task> change) {
         return request -> {
             try {
-                return Response.json(200, JobJson.of(change.apply(pathId(request))));
+                return Response.json(200, JobJson.of(queue, change.apply(pathId(request))));
             } catch (UnknownTaskException e) {
                 throw UNKNOWN.asException();
             } catch (TaskConflictException e) {

@@ -83,7 +83,7 @@ public final class JobTree {
 
     /** Writes the fields of a job, and those of {@code backup_id, location, table, dry_run, parent_id, part_count, parts} that apply to it. */
     void write(JsonWriter json, Task job) {
-        JobJson.write(json, job);
+        JobJson.write(json, queue, job);
         JsonObject payload = payload(job);
         payload.optionalString("backup_id").ifPresent(id -> json.field("backup_id", new BackupId(id).clientId()));
         payload.optionalString("location").ifPresent(location -> json.field("location", location));

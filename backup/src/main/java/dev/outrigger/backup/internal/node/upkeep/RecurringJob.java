@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -62,11 +62,14 @@ record RecurringJob(String type, String name, Location location, int failures, O
         return all;
     }
 
-    /** @param settledUntil failures before this time do not count */
-    Optional<UpkeepProblem> problem(Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
-        return repeatedFailure(newestFirst, settledUntil, names)
+    /**
+     * @param isOutage tells whether the last error of a job is an outage of its store
+     * @param settledUntil failures before this time do not count
+     */
+    Optional<UpkeepProblem> problem(Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, LibraryNames names) {
+        return repeatedFailure(newestFirst, isOutage, settledUntil, names)
                 .or(() -> unfinished(newestFirst)
-                        .filter(RecurringJob::hasWaitedLong)
+                        .filter(isOutage.and(RecurringJob::hasWaitedLong))
                         .findFirst()
                         .map(job -> new UpkeepProblem(
                                 name + " at " + location + " has waited for more than " + MAX_OUTAGE.toHours()
@@ -89,7 +92,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     private Optional<UpkeepProblem> repeatedFailure(
-            Collection<Task> newestFirst, Instant settledUntil, LibraryNames names) {
+            Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, LibraryNames names) {
         List<Task> failed = failedInARow(newestFirst).stream()
                 .filter(job -> !endOf(job).isBefore(settledUntil))
                 .toList();
@@ -99,8 +102,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
         Task newest = failed.get(0);
         Instant since = endOf(failed.get(failed.size() - 1));
         boolean lasts =
-                hasWaitedLong(newest) || Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
-        if (!lasts && failed.stream().filter(job -> !hasWaitedInVain(job)).count() < failures) {
+                (isOutage.test(newest) && hasWaitedLong(newest)) || Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
+        if (!lasts && failed.stream().filter(job -> job.waits() == 0 && !isOutage.test(job)).count() < failures) {
             return Optional.empty();
         }
         return Optional.of(new UpkeepProblem(
@@ -143,13 +146,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     private static boolean hasWaitedLong(Task job) {
-        return job.lastError().filter(StoreErrorFormat::describesWait).isPresent()
-                && Backoff.totalWait(job.waits()).compareTo(MAX_OUTAGE) > 0;
-    }
-
-    private static boolean hasWaitedInVain(Task job) {
-        return job.waits() > 0
-                || job.lastError().filter(StoreErrorFormat::describesWait).isPresent();
+        return Backoff.totalWait(job.waits()).compareTo(MAX_OUTAGE) > 0;
     }
 
     private static Instant endOf(Task job) {

@@ -128,7 +128,7 @@ public final class UpkeepCheck implements HealthCheck {
         for (RecurringJob job : recurring) {
             Instant settledUntil = job.scheduled().map(deadlines::settledUntil).orElse(Instant.EPOCH);
             Optional<UpkeepProblem> failing =
-                    job.problem(jobs, settledUntil, services.backup().names().get());
+                    job.problem(jobs, services.queue()::lastErrorIsOutage, settledUntil, services.backup().names().get());
             failing.ifPresent(found::add);
             job.scheduled()
                     .flatMap(deadlines::overdue)

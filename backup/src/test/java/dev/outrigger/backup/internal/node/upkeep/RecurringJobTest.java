@@ -65,7 +65,7 @@ class RecurringJobTest {
     }
 
     private static Optional<UpkeepProblem> problem(List<Task> newestFirst, Instant settledUntil) {
-        return DAILY.problem(newestFirst, settledUntil, LibraryNames.unchanged());
+        return DAILY.problem(newestFirst, job -> false, settledUntil, LibraryNames.unchanged());
     }
 
     private static Task failed(int day) {
