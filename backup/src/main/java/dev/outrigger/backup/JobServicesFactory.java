@@ -59,9 +59,9 @@ final class JobServicesFactory {
             Supplier<LibraryNames> names) {
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
-        LineageTracker data = LineageTracker.open(
-                settings.stateDirectory, jobStores.replacement(), locations, settings.clock.instant());
-        BackupContext backup = backupContext(settings, names, data);
+        LineageTracker tracker = LineageTracker.open(
+                settings.stateDirectory, jobStores.replacement(), locations, settings.clock);
+        BackupContext backup = backupContext(settings, names, tracker);
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         DamageRecordMigration legacyDamage = new DamageRecordMigration(backup);
@@ -85,9 +85,9 @@ final class JobServicesFactory {
                 new DamageReporter(backup, repositories, metrics),
                 new TestRestorePreemption(),
                 backup.knownFiles());
-        SharedLineage cluster = new SharedLineage(data, members, settings.placement.map(any -> jobStores.plans()));
+        SharedLineage sharedLineage = new SharedLineage(tracker, members, settings.placement.map(any -> jobStores.plans()));
         ReplacementService replacement =
-                new ReplacementService(data, cluster, backup, repositories, locations, settings::isOnlyRead);
+                new ReplacementService(tracker, sharedLineage, backup, repositories, locations, settings::isOnlyRead);
         return new JobServices(
                 backup,
                 restore,
@@ -99,7 +99,7 @@ final class JobServicesFactory {
                 new BackupRestoreOrder(queue, jobStores.plans(), topology::address),
                 replacement,
                 jobStores.toolRestores(),
-                filledTables(settings, locations, data),
+                emptiedDataDetector(settings, locations, tracker),
                 new OutageTracker(
                         backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
                 settings.bytesPerSecond.isPresent(),
@@ -114,8 +114,8 @@ final class JobServicesFactory {
                         .string("location");
     }
 
-    private static EmptiedDataDetector filledTables(
-            BackupsBuilder settings, Set<Location> locations, LineageTracker data) {
+    private static EmptiedDataDetector emptiedDataDetector(
+            BackupsBuilder settings, Set<Location> locations, LineageTracker tracker) {
         List<Path> reserved = new ArrayList<>(JobStateStores.directories(settings.stateDirectory));
         for (Location location : locations) {
             if (location instanceof FileLocation file) {
@@ -124,7 +124,7 @@ final class JobServicesFactory {
         }
         // A cluster member does not look for emptied tables, since it gets its data back from the other members.
         return new EmptiedDataDetector(
-                data,
+                tracker,
                 settings.placement.isEmpty() ? TableLayout.of(settings.source).filesAtStart() : List.of(),
                 reserved);
     }

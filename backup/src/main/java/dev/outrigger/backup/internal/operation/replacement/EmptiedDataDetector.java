@@ -15,7 +15,7 @@ public final class EmptiedDataDetector {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final LineageTracker data;
+    private final LineageTracker tracker;
     private final List<FilesAtStart> directories;
     private final List<Path> reserved;
 
@@ -23,8 +23,8 @@ public final class EmptiedDataDetector {
      * @param directories none if the host keeps its tables in its own way
      * @param reserved the state directory, and the directories with backups
      */
-    public EmptiedDataDetector(LineageTracker data, List<FilesAtStart> directories, List<Path> reserved) {
-        this.data = data;
+    public EmptiedDataDetector(LineageTracker tracker, List<FilesAtStart> directories, List<Path> reserved) {
+        this.tracker = tracker;
         this.directories = directories;
         this.reserved =
                 reserved.stream().map(path -> path.toAbsolutePath().normalize()).toList();
@@ -32,7 +32,7 @@ public final class EmptiedDataDetector {
 
     /** Tells whether no table had a file at the start, although some should. */
     public boolean wereEmptied() {
-        return !data.record().filled.isEmpty()
+        return !tracker.state().filled().isEmpty()
                 && !directories.isEmpty()
                 && directories.stream()
                         .allMatch(directory ->
@@ -44,11 +44,11 @@ public final class EmptiedDataDetector {
         if (wereEmptied()) {
             LOG.warn(
                     "The data directory was empty at the start, although its tables had files. This node looks for backups that it needs");
-            data.emptied(now);
+            tracker.emptied(now);
         }
         look(List.of());
         try {
-            data.save();
+            tracker.save();
             for (FilesAtStart directory : directories) {
                 directory.forget();
             }
@@ -68,13 +68,7 @@ public final class EmptiedDataDetector {
             for (FilesAtStart directory : directories) {
                 filled.addAll(directory.filled(reserved));
             }
-            data.change(next -> {
-                copied.forEach(next.filled::remove);
-                if (!filled.isEmpty()) {
-                    next.filled.clear(); // While some table has files, the directory was not emptied.
-                }
-                next.filled.addAll(filled);
-            });
+            tracker.tablesSeen(filled, copied);
         } catch (IOException e) {
             LOG.debug("The data directory cannot be listed now", e);
         }
@@ -82,6 +76,6 @@ public final class EmptiedDataDetector {
 
     /** Notes that a table is gone on purpose. */
     public void dropped(TableName table) {
-        data.change(next -> next.filled.remove(table));
+        tracker.tableDropped(table);
     }
 }

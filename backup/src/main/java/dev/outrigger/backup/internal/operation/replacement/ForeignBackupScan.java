@@ -1,11 +1,9 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
@@ -19,21 +17,14 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Compares the backups of the node's writer at one location with the node's present data.
@@ -41,6 +32,8 @@ import java.util.stream.Stream;
  * <pre>
  *   read the backups ──► foreign ones: notice and hold ──► judge restores ──► adopt ──► none is foreign: the notice ends
  * </pre>
+ *
+ * <p>This class sends the requests, and {@link ScannedBackups} decides.
  *
  * <p>Each step can be repeated, so the next scan continues after a crash or an outage. Safe for use by many threads, of which one at a time scans.
  * Otherwise one could place a hold again after another has recorded the restore in it.
@@ -52,13 +45,13 @@ final class ForeignBackupScan {
     private final Location location;
     private final boolean onlyRead;
     private final BackupContext context;
-    private final LineageTracker data;
-    private final SharedLineage cluster;
-    private final RecordedRestoreResolver recordedRestores;
+    private final LineageTracker tracker;
+    private final SharedLineage sharedLineage;
+    private final RecordedRestoreResolver resolver;
     private final Lock lock = new ReentrantLock();
 
     /** Guarded by the lock. */
-    private final WriterIndexCache indexed;
+    private final WriterIndexCache indexCache;
 
     private volatile List<SuggestedBackup> toRestore = List.of();
 
@@ -66,16 +59,16 @@ final class ForeignBackupScan {
             Location location,
             boolean onlyRead,
             BackupContext context,
-            LineageTracker data,
-            SharedLineage cluster,
-            RecordedRestoreResolver recordedRestores) {
+            LineageTracker tracker,
+            SharedLineage sharedLineage,
+            RecordedRestoreResolver resolver) {
         this.location = location;
         this.onlyRead = onlyRead;
         this.context = context;
-        this.data = data;
-        this.cluster = cluster;
-        this.recordedRestores = recordedRestores;
-        this.indexed = new WriterIndexCache(context.writer());
+        this.tracker = tracker;
+        this.sharedLineage = sharedLineage;
+        this.resolver = resolver;
+        this.indexCache = new WriterIndexCache(context.writer());
     }
 
     /** Returns the backups that the notice names, as of the last scan. Does not block. */
@@ -101,52 +94,44 @@ final class ForeignBackupScan {
         }
         try {
             // Read the backups that the notice names again, since they may have been deleted.
-            indexed.forget(id -> afresh
+            indexCache.forget(id -> afresh
                     || toRestore.stream().anyMatch(named -> named.backup().id().equals(id)));
-            return review(repository);
+            return scan(repository);
         } finally {
             lock.unlock();
         }
     }
 
-    private List<BackupEntry> review(BackupRepository repository) throws IOException {
-        List<BackupEntry> backups = read(repository);
-        boolean isNew = data.newData()
-                .state()
-                .filter(state -> !state.held().contains(location))
-                .isPresent();
+    private List<BackupEntry> scan(BackupRepository repository) throws IOException {
+        ScannedBackups backups = new ScannedBackups(location, onlyRead, read(repository), tracker);
         // Ask the members only after reading the backups, since a member shares its stamp before it writes the backup.
-        if (((isNew && !backups.isEmpty()) || backups.stream().anyMatch(data::isForeign))
-                && !cluster.exchange()
-                && backups.stream().noneMatch(data::isOlder)) {
-            return backups; // Other members may have made them.
+        if (backups.needsMembers() && !sharedLineage.exchange() && !backups.hasOlder()) {
+            return backups.all(); // Other members may have made them.
         }
-        noteFirstLook(backups);
+        tracker.scanBegun(location, backups.all());
         Optional<IOException> notHeld = Optional.empty();
         try {
             notice(repository, backups);
         } catch (StoreException e) {
             notHeld = Optional.of(e); // A store that refuses writes must not keep a restored node waiting.
         }
-        List<BackupEntry> restored = recordedRestores.judge(repository, backups);
-        Optional<PendingAdoption> adoption = data.record().adoption(location);
+        List<BackupEntry> restored = resolver.judge(repository, backups.all());
+        Optional<PendingAdoption> adoption = tracker.state().adoption(location);
         if (adoption.isPresent()) {
             adopt(repository, backups, adoption.get(), restored);
             notice(repository, backups);
         } else if (notHeld.isPresent()) {
             throw notHeld.get();
         }
-        data.newData().update(state -> state.withHeld(location));
-        data.change(next ->
-                next.lineage = next.lineage.withSeen(backups, context.clock().instant()));
-        return backups;
+        tracker.scanEnded(location, backups.all());
+        return backups.all();
     }
 
     /** Reads the writer's backups. Adds the one that raised the notice if the index lacks it, as it may in a copy of a location. */
     private List<BackupEntry> read(BackupRepository repository) throws IOException {
-        Optional<BackupId> sighted = data.record().noticeCause(location).map(NoticeCause::backup);
-        sighted.ifPresent(id -> indexed.forget(id::equals));
-        List<BackupEntry> backups = new ArrayList<>(indexed.read(repository));
+        Optional<BackupId> sighted = tracker.state().noticeCause(location).map(NoticeCause::backup);
+        sighted.ifPresent(id -> indexCache.forget(id::equals));
+        List<BackupEntry> backups = new ArrayList<>(indexCache.read(repository));
         if (sighted.isPresent()
                 && backups.stream().noneMatch(backup -> backup.id().equals(sighted.get()))
                 && !isUnreadable(sighted.get())) {
@@ -161,34 +146,13 @@ final class ForeignBackupScan {
     }
 
     private boolean isUnreadable(BackupId id) {
-        return indexed.unreadable().stream().anyMatch(entry -> entry.id().equals(id));
-    }
-
-    private void noteFirstLook(List<BackupEntry> backups) {
-        if (data.newData()
-                .state()
-                .filter(state -> !state.backedUp() && !state.held().contains(location))
-                .isPresent()) {
-            data.change(next -> next.lastOlder = Stream.concat(
-                            Stream.of(next.lastOlder), backups.stream().map(BackupEntry::time))
-                    .max(Comparator.naturalOrder())
-                    .orElseThrow());
-        }
-    }
-
-    /** Returns the foreign backups. At a read-only location another system may use the same name, so only those older than new data count. */
-    private List<BackupEntry> foreign(List<BackupEntry> backups) {
-        return backups.stream()
-                .filter(data::isForeign)
-                .filter(backup ->
-                        data.isOlder(backup) || (!onlyRead && backup.origin().isPresent()))
-                .toList();
+        return indexCache.unreadable().stream().anyMatch(entry -> entry.id().equals(id));
     }
 
     /** Raises, renews or ends the notice for this location. */
-    private void notice(BackupRepository repository, List<BackupEntry> backups) throws IOException {
-        List<BackupEntry> foreign = foreign(backups);
-        Optional<NoticeCause> before = data.record().noticeCause(location);
+    private void notice(BackupRepository repository, ScannedBackups backups) throws IOException {
+        List<BackupEntry> foreign = backups.foreign();
+        Optional<NoticeCause> before = tracker.state().noticeCause(location);
         List<WriterIndexEntry> unreadable = olderUnreadable(repository);
         if (foreign.isEmpty() && unreadable.isEmpty()) {
             toRestore = List.of();
@@ -199,76 +163,35 @@ final class ForeignBackupScan {
         }
         LostNodeBackups lost = LostNodeBackups.read(repository, context.writer(), foreign);
         toRestore = lost.toRestore(damaged(repository, foreign));
-        Optional<Long> hold = before.flatMap(NoticeCause::hold);
-        NoticeCause noticeCause = foreign.isEmpty()
-                ? new NoticeCause(
-                        location,
-                        unreadable.get(unreadable.size() - 1).id(),
-                        Instant.EPOCH,
-                        true,
-                        LostNodeTables.NONE,
-                        hold)
-                : new NoticeCause(
-                        location,
-                        foreign.get(0).id(),
-                        foreign.get(0).time(),
-                        !unreadable.isEmpty() || hasOlder(foreign, backups),
-                        lost.needed(any -> true),
-                        hold);
-        data.change(next -> next.noticeCauses.put(location, noticeCause));
-        data.newData().update(state -> state.withClear(location, false));
+        NoticeCause cause =
+                backups.noticeCause(foreign, unreadable, lost.needed(any -> true), before.flatMap(NoticeCause::hold));
+        tracker.noticeRaised(cause);
 
-        long last = LongStream.concat(
-                        foreign.stream().mapToLong(BackupEntry::sequence),
-                        unreadable.stream().mapToLong(WriterIndexEntry::sequence))
-                .max()
-                .orElseThrow();
+        Optional<Long> hold = backups.holdFor(foreign, unreadable);
         // One hold protects all later backups. Otherwise a running copy of the node would cause a new hold each night.
-        if (!onlyRead && last > 0 && !(hold.isPresent() && openHolds(repository).contains(hold.get()))) {
-            Holds.add(repository, context.writer(), last);
-            data.change(next -> next.noticeCauses.put(location, noticeCause.withHold(last)));
+        if (hold.isPresent() && !isOpen(repository, cause.hold())) {
+            Holds.add(repository, context.writer(), hold.get());
+            tracker.holdPlaced(cause, hold.get());
         }
     }
 
-    /** Returns the unreadable backups if they predate the node's new data. Otherwise they may be its own, or those of a copy of the node. */
+    /** Returns the unreadable backups if they predate the node's new data. */
     private List<WriterIndexEntry> olderUnreadable(BackupRepository repository) throws IOException {
-        Optional<ReplacementState> state = data.newData().state().filter(found -> !found.backedUp() || onlyRead);
-        List<WriterIndexEntry> unreadable = indexed.unreadable();
-        if (state.isEmpty() || unreadable.isEmpty()) {
+        Optional<NewData> newData = tracker.newData();
+        List<WriterIndexEntry> unreadable = indexCache.unreadable();
+        if (newData.isEmpty() || unreadable.isEmpty()) {
             return List.of();
         }
-        boolean isOlder = !state.get().held().contains(location)
-                || repository
-                        .modifiedAt(new RepositoryFileName.ManifestName(
-                                unreadable.get(0).id()))
-                        .filter(state.get().since()::isAfter)
-                        .isPresent();
-        return isOlder ? unreadable : List.of();
+        RepositoryFileName.ManifestName oldest =
+                new RepositoryFileName.ManifestName(unreadable.get(0).id());
+        return newData.get().isUnreadableOlder(location, onlyRead, () -> repository.modifiedAt(oldest))
+                ? unreadable
+                : List.of();
     }
 
-    /**
-     * Tells whether a foreign backup predates the new data. It does not, whatever its clock said, if its stamp shows that it began after a backup
-     * that this data made without a notice.
-     */
-    private boolean hasOlder(List<BackupEntry> foreign, List<BackupEntry> all) {
-        long firstOwn = all.stream()
-                .filter(backup -> !data.isForeign(backup) && !hasDoubt(backup))
-                .mapToLong(BackupEntry::sequence)
-                .min()
-                .orElse(Long.MAX_VALUE);
-        return foreign.stream()
-                .anyMatch(backup -> data.isOlder(backup)
-                        && backup.stamp().map(LineageStamp::seen).orElse(0L) < firstOwn);
-    }
-
-    private static boolean hasDoubt(BackupEntry backup) {
-        return backup.stamp()
-                .filter(stamp -> stamp.doubt() != LineageStamp.Doubt.NONE)
-                .isPresent();
-    }
-
-    private NavigableSet<Long> openHolds(BackupRepository repository) throws IOException {
-        return Holds.read(repository, context.writer()).readOpen();
+    private boolean isOpen(BackupRepository repository, Optional<Long> hold) throws IOException {
+        return hold.isPresent()
+                && Holds.read(repository, context.writer()).readOpen().contains(hold.get());
     }
 
     private static Set<BackupId> damaged(BackupRepository repository, List<BackupEntry> foreign) throws IOException {
@@ -283,93 +206,59 @@ final class ForeignBackupScan {
     }
 
     /** Ends the notice if its backup was deleted, or another member has adopted it. A backup that is merely absent may come back with its mount. */
-    private void endIfSettled(BackupRepository repository, List<BackupEntry> backups, NoticeCause noticeCause)
+    private void endIfSettled(BackupRepository repository, ScannedBackups backups, NoticeCause cause)
             throws IOException {
-        boolean exists = backups.stream().anyMatch(backup -> backup.id().equals(noticeCause.backup()));
-        if (!exists
-                && (isUnreadable(noticeCause.backup())
-                        || !Set.of(State.DELETING, State.GONE)
-                                .contains(repository.manifests().state(noticeCause.backup())))) {
+        if (!backups.contains(cause.backup()) && !wasDeleted(repository, cause.backup())) {
             return;
         }
-        // Keep the hold if an older member has rejoined a cluster that seemed new, since later backups may be empty.
-        if (!(exists && noticeCause.isOlder() && backups.stream().anyMatch(ForeignBackupScan::hasDoubt))
-                && noticeCause.hold().isPresent()
-                && openHolds(repository).contains(noticeCause.hold().get())) {
-            // The node that made the deleted backups has placed a hold too, on backups that this data owns.
-            long first = backups.stream()
-                    .filter(backup -> !exists && backup.stamp().isPresent())
-                    .mapToLong(BackupEntry::sequence)
-                    .reduce(noticeCause.hold().get(), Math::min);
-            closeHolds(
-                    repository,
-                    first,
-                    backups.stream().flatMap(backup -> backup.tables().stream()).collect(Collectors.toSet()));
+        Optional<Long> hold = backups.holdEndingWith(cause);
+        if (isOpen(repository, hold)) {
+            closeHolds(repository, backups.firstHoldEndingWith(cause, hold.orElseThrow()), backups.tables());
         }
-        data.change(next -> next.noticeCauses.remove(location));
+        tracker.noticeEnded(location);
+    }
+
+    private boolean wasDeleted(BackupRepository repository, BackupId backup) throws IOException {
+        return !isUnreadable(backup)
+                && Set.of(State.DELETING, State.GONE)
+                        .contains(repository.manifests().state(backup));
     }
 
     /** @param restored the backups at this location whose restore causes the adoption, if this scan has evaluated that restore */
     private void adopt(
-            BackupRepository repository,
-            List<BackupEntry> backups,
-            PendingAdoption adoption,
-            List<BackupEntry> restored)
+            BackupRepository repository, ScannedBackups backups, PendingAdoption adoption, List<BackupEntry> restored)
             throws IOException {
-        List<BackupEntry> adopted = backups.stream()
-                .filter(data::isForeign)
-                .filter(backup -> adoption.includes(backup.time())
-                        || restored.stream().anyMatch(source -> backup.sequence() < source.sequence()))
-                .toList();
+        List<BackupEntry> adopted = backups.adoptedBy(adoption, restored);
         if (adoption.isByRestore()) {
-            if (restored.isEmpty()
-                    && !LostNodeBackups.read(repository, context.writer(), adopted)
-                            .needed(any -> true)
-                            .areBack(adoption.restored(), adoption.wholeAt())) {
-                data.change(next -> next.adoptions.remove(location, adoption)); // A backup here has a further table.
+            if (restored.isEmpty() && !areBack(repository, adopted, adoption)) {
+                tracker.adoptionRefused(adoption);
                 return;
             }
-            // An earlier hold stays, since the backups that it protects are not known to have the same data.
-            OptionalLong first = Stream.of(
-                            data.record().noticeCause(location).flatMap(NoticeCause::hold).stream(),
-                            restored.stream().map(BackupEntry::sequence),
-                            adopted.stream()
-                                    .filter(backup -> !hasDoubt(backup))
-                                    .limit(1)
-                                    .map(BackupEntry::sequence))
-                    .flatMapToLong(numbers -> numbers.mapToLong(Long::longValue))
-                    .min();
-            if (first.isPresent() && !onlyRead) {
-                closeHolds(repository, first.getAsLong(), adoption.restored());
+            Optional<Long> first = backups.firstHoldClosedBy(restored, adopted);
+            if (first.isPresent()) {
+                closeHolds(repository, first.get(), adoption.restored());
             }
         } else if (!onlyRead) {
-            release(repository, backups);
+            releaseHolds(repository, backups);
         }
-        data.change(next -> {
-            next.lineage = next.lineage.withAdopted(
-                    adopted, adoption.isByRestore(), context.clock().instant());
-            next.noticeCauses.remove(location);
-            next.adoptions.remove(location, adoption);
-        });
-        cluster.exchange();
+        tracker.adopted(adoption, adopted);
+        sharedLineage.exchange();
     }
 
-    /**
-     * Releases the holds after a dismissal, which confirms only this node's data. Later backups that a copy of the node made under its own
-     * replacement notice stay marked as interim backups, which may be empty.
-     */
-    private void release(BackupRepository repository, List<BackupEntry> backups) throws IOException {
+    /** Tells whether a restore from another location has brought back all tables of some backups. */
+    private boolean areBack(BackupRepository repository, List<BackupEntry> backups, PendingAdoption adoption)
+            throws IOException {
+        return LostNodeBackups.read(repository, context.writer(), backups)
+                .needed(any -> true)
+                .areBack(adoption.restored(), adoption.wholeAt());
+    }
+
+    private void releaseHolds(BackupRepository repository, ScannedBackups backups) throws IOException {
         Holds holds = Holds.read(repository, context.writer());
         holds.release();
-        Predicate<BackupEntry> isOwn = backup ->
-                data.record().lineage.standing(backup.stamp(), backup.time(), false) == BackupOwnership.Standing.OWN;
-        List<BackupEntry> later = backups.stream()
-                .takeWhile(isOwn.negate())
-                .filter(ForeignBackupScan::hasDoubt)
-                .toList();
-        if (!later.isEmpty() && backups.stream().anyMatch(isOwn)) {
-            holds.addInterim(
-                    later.get(later.size() - 1).sequence(), later.get(0).sequence());
+        Optional<ScannedBackups.Range> interim = backups.interimAfterDismissal();
+        if (interim.isPresent()) {
+            holds.addInterim(interim.get().first(), interim.get().last());
         }
     }
 

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,47 +19,90 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What a node remembers about its data and the backups of its writer. {@link LineageTracker} changes a copy, which is frozen once published. */
-final class LineageState {
+/**
+ * What a node remembers about its data and the backups of its writer. Immutable.
+ *
+ * @param lastOlder the time of the newest backup that the first scan with new data found. That backup predates the data, whatever the clocks say
+ * @param wasEmptied whether the data is new because the data directory was empty, while the state directory had survived
+ * @param filled the tables in directories that had files when the node last looked, and were not dropped
+ * @param recordedRestores the oldest first. No table is in two of them
+ */
+record LineageState(
+        Lineage lineage,
+        Instant lastOlder,
+        boolean wasEmptied,
+        Set<TableName> filled,
+        Map<Location, NoticeCause> noticeCauses,
+        Map<Location, PendingAdoption> adoptions,
+        List<RecordedRestore> recordedRestores) {
 
     private static final int FORMAT_VERSION = 1;
 
-    Lineage lineage;
-
-    /** The time of the newest backup that the first scan with new data found. That backup predates the data, whatever the clocks say. */
-    Instant lastOlder = Instant.EPOCH;
-
-    /** Whether the data is new because the data directory was empty, while the state directory had survived. */
-    boolean wasEmptied;
-
-    /** The tables in directories that had files when the node last looked, and were not dropped. */
-    final Set<TableName> filled = new HashSet<>();
-
-    final Map<Location, NoticeCause> noticeCauses = new LinkedHashMap<>();
-    final Map<Location, PendingAdoption> adoptions = new LinkedHashMap<>();
-
-    /** The recorded restores, the oldest first. No table is in two of them. */
-    final List<RecordedRestore> recordedRestores = new ArrayList<>();
-
-    LineageState(Lineage lineage) {
-        this.lineage = lineage;
+    LineageState {
+        filled = Set.copyOf(filled);
+        noticeCauses = Collections.unmodifiableMap(new LinkedHashMap<>(noticeCauses));
+        adoptions = Collections.unmodifiableMap(new LinkedHashMap<>(adoptions));
+        recordedRestores = List.copyOf(recordedRestores);
     }
 
-    LineageState copy() {
-        LineageState copy = new LineageState(lineage);
-        copy.lastOlder = lastOlder;
-        copy.wasEmptied = wasEmptied;
-        copy.filled.addAll(filled);
-        copy.noticeCauses.putAll(noticeCauses);
-        copy.adoptions.putAll(adoptions);
-        copy.recordedRestores.addAll(recordedRestores);
-        return copy;
+    static LineageState of(Lineage lineage, boolean wasEmptied) {
+        return new LineageState(lineage, Instant.EPOCH, wasEmptied, Set.of(), Map.of(), Map.of(), List.of());
     }
 
-    void add(RecordedRestore recordedRestore) {
-        recordedRestores.replaceAll(earlier -> earlier.without(recordedRestore.tables()));
-        recordedRestores.add(recordedRestore);
-        recordedRestores.removeIf(each -> each.tables().isEmpty());
+    LineageState withLineage(Lineage next) {
+        return new LineageState(next, lastOlder, wasEmptied, filled, noticeCauses, adoptions, recordedRestores);
+    }
+
+    LineageState withLastOlder(Instant next) {
+        return new LineageState(lineage, next, wasEmptied, filled, noticeCauses, adoptions, recordedRestores);
+    }
+
+    LineageState withFilled(Set<TableName> next) {
+        return new LineageState(lineage, lastOlder, wasEmptied, next, noticeCauses, adoptions, recordedRestores);
+    }
+
+    LineageState withNoticeCause(NoticeCause cause) {
+        Map<Location, NoticeCause> next = new LinkedHashMap<>(noticeCauses);
+        next.put(cause.location(), cause);
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores);
+    }
+
+    LineageState withoutNoticeCauses(Predicate<Location> ended) {
+        Map<Location, NoticeCause> next = new LinkedHashMap<>(noticeCauses);
+        next.keySet().removeIf(ended);
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores);
+    }
+
+    LineageState withAdoptions(List<PendingAdoption> added) {
+        Map<Location, PendingAdoption> next = new LinkedHashMap<>(adoptions);
+        added.forEach(adoption -> next.put(adoption.location(), adoption));
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores);
+    }
+
+    LineageState withoutAdoptions(Predicate<PendingAdoption> ended) {
+        Map<Location, PendingAdoption> next = new LinkedHashMap<>(adoptions);
+        next.values().removeIf(ended);
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores);
+    }
+
+    LineageState withRestores(List<RecordedRestore> next) {
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, adoptions, next);
+    }
+
+    /** Adds restores, the oldest first. Each takes its tables from the earlier ones. */
+    LineageState withLaterRestores(List<RecordedRestore> later) {
+        List<RecordedRestore> next = new ArrayList<>(recordedRestores);
+        for (RecordedRestore restore : later) {
+            next.replaceAll(earlier -> earlier.without(restore.tables()));
+            next.add(restore);
+            next.removeIf(each -> each.tables().isEmpty());
+        }
+        return withRestores(next);
+    }
+
+    /** Returns the sequence number of the hold that the notice has at a location. */
+    Optional<Long> hold(Location location) {
+        return noticeCause(location).flatMap(NoticeCause::hold);
     }
 
     Optional<NoticeCause> noticeCause(Location location) {
@@ -121,18 +164,22 @@ final class LineageState {
             if (json.longValue("format_version") != FORMAT_VERSION) {
                 throw new IOException("A later version has written the list of this node's backups");
             }
-            LineageState read = new LineageState(Lineage.read(json));
-            read.lastOlder = Instant.parse(json.string("last_older"));
-            read.wasEmptied = json.optionalBoolean("emptied").orElse(false);
-            read.filled.addAll(JsonSets.parse(json, "filled", TableName::new));
+            Map<Location, NoticeCause> noticeCauses = new LinkedHashMap<>();
             json.objects("notice_causes").stream()
                     .map(NoticeCause::read)
-                    .forEach(each -> read.noticeCauses.put(each.location(), each));
+                    .forEach(each -> noticeCauses.put(each.location(), each));
+            Map<Location, PendingAdoption> adoptions = new LinkedHashMap<>();
             json.objects("adoptions").stream()
                     .map(PendingAdoption::read)
-                    .forEach(each -> read.adoptions.put(each.location(), each));
-            json.objects("restores").stream().map(RecordedRestore::read).forEach(read.recordedRestores::add);
-            return read;
+                    .forEach(each -> adoptions.put(each.location(), each));
+            return new LineageState(
+                    Lineage.read(json),
+                    Instant.parse(json.string("last_older")),
+                    json.optionalBoolean("emptied").orElse(false),
+                    JsonSets.parse(json, "filled", TableName::new),
+                    noticeCauses,
+                    adoptions,
+                    json.objects("restores").stream().map(RecordedRestore::read).toList());
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
             throw new IOException("The list of this node's backups is damaged", e);
         }

@@ -50,7 +50,7 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
 
     /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
     static PreexistingBackups find(
-            ReplacementSearch.Catalog catalog, BackupRepository repository, BackupContext context, LineageTracker data)
+            ReplacementSearch.Catalog catalog, BackupRepository repository, BackupContext context, LineageTracker tracker)
             throws IOException, RejectedRequestException {
         Map<WriterAndHold, BackupEntry> best = new HashMap<>();
         Map<WriterAndHold, BackupEntry> widest = new HashMap<>();
@@ -73,7 +73,7 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
                 if (writer.isPresent()
                         ? writer.get().equals(context.writer())
                         : namesNode(repository, backup.id(), context.nodeId())) {
-                    own = own.or(() -> Optional.of(backup).filter(data::isOlder).filter(data::isForeign));
+                    own = own.or(() -> Optional.of(backup).filter(tracker::isOlder).filter(tracker::isForeign));
                 } else if (backup.status() != EntryStatus.DAMAGED) {
                     if (writer.isPresent() && !holds.containsKey(writer.get())) {
                         holds.put(
@@ -82,7 +82,7 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
                     }
                     WriterAndHold series = new WriterAndHold(
                             writer, writer.map(holds::get).map(held -> held.ceiling(backup.sequence())));
-                    if (data.isOlder(backup)) {
+                    if (tracker.isOlder(backup)) {
                         older.add(series);
                     }
                     best.merge(series, backup, BinaryOperator.maxBy(BETTER));

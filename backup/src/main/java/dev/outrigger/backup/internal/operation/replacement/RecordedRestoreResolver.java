@@ -30,7 +30,7 @@ final class RecordedRestoreResolver {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final LineageTracker data;
+    private final LineageTracker tracker;
     private final WriterName writer;
     private final Set<Location> locations;
     private final Predicate<Location> onlyRead;
@@ -39,11 +39,11 @@ final class RecordedRestoreResolver {
     private final Map<BackupId, Set<Location>> absent = new ConcurrentHashMap<>();
 
     /** The locations that were scanned, so that it is known whether they raise the notice. */
-    private final Set<Location> reviewed = ConcurrentHashMap.newKeySet();
+    private final Set<Location> scanned = ConcurrentHashMap.newKeySet();
 
     RecordedRestoreResolver(
-            LineageTracker data, WriterName writer, Set<Location> locations, Predicate<Location> onlyRead) {
-        this.data = data;
+            LineageTracker tracker, WriterName writer, Set<Location> locations, Predicate<Location> onlyRead) {
+        this.tracker = tracker;
         this.writer = writer;
         this.locations = locations;
         this.onlyRead = onlyRead;
@@ -55,54 +55,56 @@ final class RecordedRestoreResolver {
      * @param known backups at that location whose manifests the caller has read
      */
     List<BackupEntry> judge(BackupRepository repository, List<BackupEntry> known) throws IOException {
-        reviewed.add(repository.location());
+        scanned.add(repository.location());
         Map<RecordedRestore, BackupEntry> restored = find(repository, known);
         if (restored.isEmpty()) {
             return List.of();
         }
         // Without a notice, a hold is one that an earlier release has left.
-        NavigableSet<Long> holds = data.record().noticeCauses.isEmpty()
+        NavigableSet<Long> holds = tracker.state().noticeCauses().isEmpty()
                 ? Holds.read(repository, writer).readOpen()
                 : new TreeSet<>();
-        Predicate<BackupEntry> isLost = backup -> data.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
-        RestoreCompleteness verdict = RestoreCompleteness.of(repository, writer, restored, isLost, data.record());
+        Predicate<BackupEntry> isLost = backup -> tracker.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
+        RestoreCompleteness verdict = RestoreCompleteness.of(repository, writer, restored, isLost, tracker.state());
         Predicate<RecordedRestore> isReal = each ->
                 restored.containsKey(each) ? verdict.real().contains(restored.get(each)) : each.status() == Status.REAL;
 
         boolean adopts = verdict.isComplete() && adopt(repository.location(), verdict.real(), isReal);
         if (adopts || verdict.isReplaced()) {
-            data.newData().end();
+            tracker.dataRestored();
         }
         Predicate<BackupEntry> mayCountLater = backup -> backup.writer().equals(Optional.of(writer))
                 ? isLost.test(backup)
-                : data.newData().state().isPresent();
-        data.change(next -> {
-            next.recordedRestores.removeIf(each -> (adopts && isReal.test(each))
-                    || (restored.containsKey(each) && !mayCountLater.test(restored.get(each))));
-            next.recordedRestores.replaceAll(each -> restored.containsKey(each)
-                    ? each.with(Optional.of(repository.location()), isReal.test(each) ? Status.REAL : Status.OTHER)
-                    : each);
+                : tracker.replacementState().isPresent();
+        tracker.restoresJudged(each -> {
+            BackupEntry backup = restored.get(each);
+            if ((adopts && isReal.test(each)) || (backup != null && !mayCountLater.test(backup))) {
+                return Optional.empty();
+            }
+            Status status = isReal.test(each) ? Status.REAL : Status.OTHER;
+            return Optional.of(backup == null ? each : each.with(Optional.of(repository.location()), status));
         });
         return adopts ? verdict.real() : List.of();
     }
 
     /** Records a pending adoption for each location, unless another location shows that a table is still missing, or may yet show it. */
     private boolean adopt(Location source, List<BackupEntry> real, Predicate<RecordedRestore> isReal) {
-        LineageState record = data.record();
-        Set<TableName> back = record.restoredTables(isReal);
+        LineageState state = tracker.state();
+        Set<TableName> back = state.restoredTables(isReal);
         Instant wholeAt = latest(real.stream().filter(BackupEntry::hasAllTables).map(BackupEntry::time));
         if (back.isEmpty()
-                || !(reviewed.containsAll(locations) || real.stream().anyMatch(RestoreCompleteness::mayHaveAllTables))
-                || !record.noticeCauses.values().stream()
+                || !(scanned.containsAll(locations) || real.stream().anyMatch(RestoreCompleteness::mayHaveAllTables))
+                || !state.noticeCauses().values().stream()
                         .allMatch(seen ->
                                 seen.location().equals(source) || seen.needed().areBack(back, wholeAt))) {
             return false;
         }
         Instant until = latest(Stream.concat(
                 real.stream().map(BackupEntry::time),
-                record.recordedRestores.stream().filter(isReal).map(RecordedRestore::time)));
-        data.change(next -> locations.forEach(
-                location -> next.adoptions.put(location, new PendingAdoption(location, until, back, wholeAt))));
+                state.recordedRestores().stream().filter(isReal).map(RecordedRestore::time)));
+        tracker.restoreCompleted(locations.stream()
+                .map(location -> new PendingAdoption(location, until, back, wholeAt))
+                .toList());
         return true;
     }
 
@@ -113,7 +115,7 @@ final class RecordedRestoreResolver {
     private Map<RecordedRestore, BackupEntry> find(BackupRepository repository, List<BackupEntry> known)
             throws IOException {
         Map<RecordedRestore, BackupEntry> found = new LinkedHashMap<>();
-        for (RecordedRestore recordedRestore : data.record().recordedRestores) {
+        for (RecordedRestore recordedRestore : tracker.state().recordedRestores()) {
             if (recordedRestore.location().map(repository.location()::equals).orElse(true)) {
                 try {
                     find(repository, recordedRestore, known).ifPresent(backup -> found.put(recordedRestore, backup));
@@ -139,12 +141,7 @@ final class RecordedRestoreResolver {
                     absent.computeIfAbsent(recordedRestore.backup(), first -> ConcurrentHashMap.newKeySet());
             searched.add(repository.location());
             if (searched.containsAll(locations)) {
-                // The tool has used a location that the node does not know, or that is not mounted yet.
-                if (data.record().isPresumedRestored()) {
-                    data.newData().end();
-                }
-                data.change(next -> next.recordedRestores.replaceAll(
-                        each -> each.equals(recordedRestore) ? each.with(Optional.empty(), Status.OTHER) : each));
+                tracker.restoreNotFound(recordedRestore);
             }
         }
         return backup;
@@ -154,7 +151,7 @@ final class RecordedRestoreResolver {
     private Optional<BackupEntry> read(BackupRepository repository, BackupId id, List<BackupEntry> known)
             throws IOException, BadManifestException {
         Optional<BackupEntry> own = known.stream()
-                .filter(backup -> backup.id().equals(id) && !data.isForeign(backup))
+                .filter(backup -> backup.id().equals(id) && !tracker.isForeign(backup))
                 .findFirst();
         return own.isPresent()
                 ? own

@@ -52,15 +52,15 @@ public record ReplacementNotice(
 
     /** Returns empty if nothing was found. */
     static Optional<ReplacementNotice> of(
-            LineageTracker data, List<SuggestedBackup> ofOwn, List<PreexistingBackups> listed, BackupContext context) {
-        Doubt doubt = data.doubt();
+            LineageTracker tracker, List<SuggestedBackup> ofOwn, List<PreexistingBackups> listed, BackupContext context) {
+        Doubt doubt = tracker.doubt();
         WriterName own = context.writer();
         List<PreexistingBackups> found = doubt == Doubt.OTHER_DATA ? List.of() : listed;
-        Instant since = data.awaitingRestore()
+        Instant since = tracker.awaitingRestore()
                 .filter(any -> doubt != Doubt.OTHER_DATA)
                 .map(ReplacementState::since)
                 .or(() ->
-                        data.record().notices().stream().map(NoticeCause::time).max(Comparator.naturalOrder()))
+                        tracker.state().notices().stream().map(NoticeCause::time).max(Comparator.naturalOrder()))
                 .orElse(Instant.EPOCH);
         // A writer that has made a backup since then is probably alive.
         Comparator<BackupEntry> likely = Comparator.comparing(
@@ -96,7 +96,7 @@ public record ReplacementNotice(
                         unreadable,
                         hasOwn ? Optional.of(own) : Optional.empty(),
                         doubt,
-                        data.record().wasEmptied,
+                        tracker.state().wasEmptied(),
                         context.dismissRequest()));
     }
 

@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
-import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
@@ -43,7 +42,7 @@ public final class ReplacementSearch {
     private static final Duration FIRST_SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
     private final ReplacementService replacement;
-    private final LineageTracker data;
+    private final LineageTracker tracker;
     private final Catalog catalog;
     private final BackupContext context;
     private final RepositoryFactory repositories;
@@ -61,7 +60,7 @@ public final class ReplacementSearch {
     /** Starts nothing. */
     public ReplacementSearch(
             ReplacementService replacement, BackupContext context, RepositoryFactory repositories, Catalog catalog) {
-        this.data = replacement.data();
+        this.tracker = replacement.tracker();
         this.catalog = catalog;
         this.replacement = replacement;
         this.context = context;
@@ -75,7 +74,7 @@ public final class ReplacementSearch {
                 .filter(search -> search.state().isPresent())
                 .flatMap(search -> search.found.stream())
                 .toList();
-        return ReplacementNotice.of(data, replacement.toRestore(), listed, context);
+        return ReplacementNotice.of(tracker, replacement.toRestore(), listed, context);
     }
 
     /** Tells whether the node has a replacement notice, or has new data and may still get one. */
@@ -98,7 +97,7 @@ public final class ReplacementSearch {
 
     /** Explains, for each location that may have backups of this node's writer, why its search has no result yet. */
     List<String> unsearched() {
-        Optional<ReplacementState> state = data.awaitingRestore();
+        Optional<ReplacementState> state = tracker.awaitingRestore();
         return searches.stream()
                 .filter(search -> state.isPresent() && !state.get().clear().contains(search.location))
                 .flatMap(search ->
@@ -117,7 +116,7 @@ public final class ReplacementSearch {
         for (Search search : searches) {
             if (search.location.equals(target) && lacksResult(search)) {
                 try {
-                    replacement.cluster().askMembers();
+                    replacement.sharedLineage().askMembers();
                     search.list();
                 } catch (RejectedRequestException e) {
                     throw new ExplainedException(String.valueOf(e.getMessage()), e);
@@ -139,7 +138,7 @@ public final class ReplacementSearch {
     public synchronized void startIfDue() {
         for (Search search : searches) {
             if (!search.call.isClosed()
-                    && (search.hasNotice() || replacement.cluster().isDue() || search.isListingDue())
+                    && (search.hasNotice() || replacement.sharedLineage().isDue() || search.isListingDue())
                     && !search.call.isRunning()
                     && now() - search.call.latest() >= 0) {
                 search.call.tryStart(search::run);
@@ -184,28 +183,28 @@ public final class ReplacementSearch {
 
         /** Returns empty unless the whole location must be listed. Until the first backup, each start lists it, since it may be newly mounted. */
         private Optional<ReplacementState> state() {
-            return data.awaitingRestore()
+            return tracker.awaitingRestore()
                     .filter(state -> !state.clear().contains(location) || (found.isEmpty() && !state.backedUp()));
         }
 
         private boolean hasNotice() {
-            return state().isPresent() || data.record().noticeCause(location).isPresent();
+            return state().isPresent() || tracker.state().noticeCause(location).isPresent();
         }
 
         private boolean isListingDue() {
-            return data.record().adoption(location).isPresent()
+            return tracker.state().adoption(location).isPresent()
                     || now() - listedAt >= Math.max(pause, (hasNotice() ? REFRESH : QUIET).toNanos());
         }
 
         private long run() {
             try {
-                if (replacement.cluster().askMembers()) {
-                    replacement.cluster().share();
+                if (replacement.sharedLineage().askMembers()) {
+                    replacement.sharedLineage().share();
                     // Another member may have adopted the suggested backups.
                     if (isListingDue()
                             || !replacement.toRestore().stream()
                                     .map(SuggestedBackup::backup)
-                                    .allMatch(data::isForeign)) {
+                                    .allMatch(tracker::isForeign)) {
                         long begin = now();
                         list();
                         pause = state().isPresent() ? PAUSE_FACTOR * (now() - begin) : 0;
@@ -237,7 +236,7 @@ public final class ReplacementSearch {
         private void list() throws IOException, RejectedRequestException {
             try (BackupRepository repository = repositories.open(location)) {
                 try {
-                    replacement.review(repository, false);
+                    replacement.scan(repository, false);
                 } finally {
                     // List even if the store refuses the hold, since the notice must tell what cannot be read.
                     if (state().isPresent() && !Thread.currentThread().isInterrupted()) {
@@ -250,20 +249,13 @@ public final class ReplacementSearch {
         }
 
         private void listAll(BackupRepository repository) throws IOException, RejectedRequestException {
-            PreexistingBackups older = PreexistingBackups.find(catalog, repository, context, data);
-            if (older.own().isPresent() && data.record().noticeCause(location).isEmpty()) {
-                BackupEntry own = older.own().get();
-                data.change(next -> next.noticeCauses.putIfAbsent(
-                        location,
-                        new NoticeCause(location, own.id(), own.time(), true, LostNodeTables.NONE, Optional.empty())));
-                replacement.review(repository, false);
+            PreexistingBackups older = PreexistingBackups.find(catalog, repository, context, tracker);
+            if (older.own().isPresent() && tracker.state().noticeCause(location).isEmpty()) {
+                tracker.unindexedBackupFound(location, older.own().get());
+                replacement.scan(repository, false);
             }
             found = Optional.of(older);
-            boolean isClear =
-                    older.isNone() && data.record().noticeCause(location).isEmpty();
-            data.newData()
-                    .update(state ->
-                            state.withClear(location, isClear && state.held().contains(location)));
+            tracker.listed(location, older.isNone());
         }
     }
 }

@@ -35,12 +35,12 @@ public final class ReplacementService {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final LineageTracker data;
-    private final SharedLineage cluster;
+    private final LineageTracker tracker;
+    private final SharedLineage sharedLineage;
     private final BackupContext context;
     private final RepositoryFactory repositories;
-    private final RecordedRestoreResolver recordedRestores;
-    private final Map<Location, ForeignBackupScan> reviews = new LinkedHashMap<>();
+    private final RecordedRestoreResolver resolver;
+    private final Map<Location, ForeignBackupScan> scans = new LinkedHashMap<>();
 
     private volatile Runnable listener = () -> {};
 
@@ -52,46 +52,46 @@ public final class ReplacementService {
      * @param onlyRead tells where the node writes no backups
      */
     public ReplacementService(
-            LineageTracker data,
-            SharedLineage cluster,
+            LineageTracker tracker,
+            SharedLineage sharedLineage,
             BackupContext context,
             RepositoryFactory repositories,
             Set<Location> locations,
             Predicate<Location> onlyRead) {
-        this.data = data;
-        this.cluster = cluster;
+        this.tracker = tracker;
+        this.sharedLineage = sharedLineage;
         this.context = context;
         this.repositories = repositories;
-        this.recordedRestores = new RecordedRestoreResolver(data, context.writer(), locations, onlyRead);
+        this.resolver = new RecordedRestoreResolver(tracker, context.writer(), locations, onlyRead);
         this.process = context.newToken();
         for (Location location : locations) {
-            reviews.put(
+            scans.put(
                     location,
-                    new ForeignBackupScan(location, onlyRead.test(location), context, data, cluster, recordedRestores));
+                    new ForeignBackupScan(location, onlyRead.test(location), context, tracker, sharedLineage, resolver));
         }
     }
 
     /** Returns empty unless the node has new data. Does not block. */
     public Optional<ReplacementState> state() {
-        return data.newData().state();
+        return tracker.replacementState();
     }
 
-    LineageTracker data() {
-        return data;
+    LineageTracker tracker() {
+        return tracker;
     }
 
-    SharedLineage cluster() {
-        return cluster;
+    SharedLineage sharedLineage() {
+        return sharedLineage;
     }
 
     Set<Location> locations() {
-        return reviews.keySet();
+        return scans.keySet();
     }
 
     /** Returns the backups of the own writer that the notice names. Does not block. */
     List<SuggestedBackup> toRestore() {
-        return data.record().notices().stream()
-                .flatMap(noticeCause -> requireNonNull(reviews.get(noticeCause.location())).toRestore().stream())
+        return tracker.state().notices().stream()
+                .flatMap(noticeCause -> requireNonNull(scans.get(noticeCause.location())).toRestore().stream())
                 .toList();
     }
 
@@ -110,20 +110,19 @@ public final class ReplacementService {
      * @throws IOException if foreign backups have no hold yet, or the stamp cannot be stored; no backup must begin then
      */
     public LineageStamp beforeBackup(BackupRepository repository, boolean ofAllTables) throws IOException {
-        List<BackupEntry> backups = review(repository, false);
-        long seen = reviews.containsKey(repository.location())
+        List<BackupEntry> backups = scan(repository, false);
+        long seen = scans.containsKey(repository.location())
                 ? backups.stream().mapToLong(BackupEntry::sequence).max().orElse(0)
                 : BackupOrigin.MAX_SEQUENCE;
         LineageStamp stamp = newStamp(repository.location(), backups, seen, ofAllTables);
-        data.newData().update(ReplacementState::withBackup);
-        data.save();
-        cluster.share();
+        tracker.backupBegun();
+        sharedLineage.share();
         return stamp;
     }
 
     private synchronized LineageStamp newStamp(
             Location location, List<BackupEntry> backups, long seen, boolean ofAllTables) {
-        long next = data.record().lineage.next(process);
+        long next = tracker.state().lineage().next(process);
         if (backups.stream()
                 .flatMap(backup -> backup.stamp().stream())
                 .anyMatch(stamp -> stamp.process().equals(process) && stamp.number() >= next)) {
@@ -132,22 +131,21 @@ public final class ReplacementService {
         }
         LineageStamp stamp = new LineageStamp(
                 process,
-                data.record().lineage.next(process),
+                tracker.state().lineage().next(process),
                 seen,
                 ofAllTables,
-                data.doubt(),
-                data.record().noticeCause(location).flatMap(NoticeCause::hold).isPresent());
-        data.change(record ->
-                record.lineage = record.lineage.withMade(stamp, context.clock().instant()));
+                tracker.doubt(),
+                tracker.state().hold(location).isPresent());
+        tracker.stamped(stamp);
         return stamp;
     }
 
     /** Called before a rule is applied, which must know what was adopted and what other members have made. */
     public void beforeRule(BackupRepository repository) throws IOException {
-        LineageState record = data.record();
-        if (record.adoption(repository.location()).isPresent() || !record.recordedRestores.isEmpty()) {
+        LineageState state = tracker.state();
+        if (state.adoption(repository.location()).isPresent() || !state.recordedRestores().isEmpty()) {
             try {
-                review(repository, false);
+                scan(repository, false);
             } catch (StoreFullException e) {
                 LOG.debug(
                         "The backups of other data at {} stay until the cleanup has made room",
@@ -155,19 +153,19 @@ public final class ReplacementService {
                         e);
             }
         }
-        cluster.share();
+        sharedLineage.share();
     }
 
     /** Called when this member writes shards for another. Copies that member's stamp soon, as the plan store may be in memory. Does not block. */
     public void backupOfOtherMember() {
-        cluster.shareSoon();
+        sharedLineage.shareSoon();
     }
 
     /** Called when a rule has met a foreign backup. */
     public void foundForeign(BackupRepository repository) {
         try {
-            if (data.record().noticeCause(repository.location()).isEmpty() && cluster.askMembers()) {
-                review(repository, true);
+            if (tracker.state().noticeCause(repository.location()).isEmpty() && sharedLineage.askMembers()) {
+                scan(repository, true);
             }
         } catch (IOException e) {
             LOG.debug(
@@ -178,10 +176,10 @@ public final class ReplacementService {
     }
 
     /** Scans a location, and returns the writer's backups. Skips locations below a root where no rule applies, since they need no notice. */
-    List<BackupEntry> review(BackupRepository repository, boolean afresh) throws IOException {
-        ForeignBackupScan review = reviews.get(repository.location());
+    List<BackupEntry> scan(BackupRepository repository, boolean afresh) throws IOException {
+        ForeignBackupScan scan = scans.get(repository.location());
         try {
-            return review == null ? List.of() : review.run(repository, afresh);
+            return scan == null ? List.of() : scan.run(repository, afresh);
         } finally {
             changed();
         }
@@ -193,10 +191,8 @@ public final class ReplacementService {
         if (found.isEmpty()) {
             return;
         }
-        data.change(next -> found.forEach(next::add));
         try {
-            data.save();
-            data.newData().update(ReplacementState::withoutRestored);
+            tracker.restoredByTool(found);
             restores.forgetRestores();
         } catch (IOException e) {
             LOG.debug("The next start records the restores of the backup tool again", e);
@@ -207,13 +203,13 @@ public final class ReplacementService {
     public void restored(String location, BackupId backup, List<TableName> tables) {
         Location source = Location.parse(location);
         Set<TableName> back = restoredByAllMembers(new ReplacementState.Restored(source, backup, Set.copyOf(tables)));
-        data.change(next -> next.add(new RecordedRestore(
-                backup, Optional.of(source), Optional.empty(), back, now(), RecordedRestore.Status.OTHER)));
+        tracker.restoredByNode(new RecordedRestore(
+                backup, Optional.of(source), Optional.empty(), back, now(), RecordedRestore.Status.OTHER));
         try (BackupRepository repository = repositories.open(source)) {
-            if (!reviews.containsKey(source)) {
-                recordedRestores.judge(repository, List.of());
+            if (!scans.containsKey(source)) {
+                resolver.judge(repository, List.of());
             }
-            review(repository, false);
+            scan(repository, false);
         } catch (IOException | RejectedRequestException e) {
             LOG.warn(
                     "Backup {} is restored, but that is not yet recorded at its location. The node tries again by itself.",
@@ -225,8 +221,8 @@ public final class ReplacementService {
     /** Returns the tables of a backup that any member has restored. Other members may have coordinated the restore of some of them. */
     private Set<TableName> restoredByAllMembers(ReplacementState.Restored restored) {
         try {
-            data.newData().update(state -> state.withRestored(restored));
-            cluster.askMembers();
+            tracker.restoreAnnounced(restored);
+            sharedLineage.askMembers();
             return state().flatMap(ReplacementState::restored)
                     .filter(all -> all.backup().equals(restored.backup()))
                     .orElse(restored)
@@ -241,7 +237,7 @@ public final class ReplacementService {
     private Instant now() {
         return Stream.concat(
                         Stream.of(context.clock().instant()),
-                        data.record().noticeCauses.values().stream().map(NoticeCause::time))
+                        tracker.state().noticeCauses().values().stream().map(NoticeCause::time))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }
@@ -252,18 +248,13 @@ public final class ReplacementService {
      * @throws IOException if a location fails; the notice ends all the same, and that location is updated when it answers
      */
     public void dismiss() throws IOException {
-        Instant now = now();
-        data.change(next -> {
-            locations().forEach(location -> next.adoptions.put(location, PendingAdoption.byDismissal(location, now)));
-            next.recordedRestores.clear();
-        });
-        data.newData().end();
+        tracker.dismissed(locations(), now());
         changed();
         List<IOException> failures = new ArrayList<>();
         for (Location location : locations()) {
             try {
                 repositories.ask(location, repository -> {
-                    review(repository, false);
+                    scan(repository, false);
                     return true;
                 });
             } catch (IOException e) {
@@ -275,6 +266,6 @@ public final class ReplacementService {
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }
-        data.save();
+        tracker.save();
     }
 }

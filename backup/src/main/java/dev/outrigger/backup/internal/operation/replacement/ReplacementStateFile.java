@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Stores the {@link ReplacementState} in the state directory. The file is missing if an earlier version has created the directory, and after
- * a complete restore or a dismissal. Safe for use by many threads.
+ * a complete restore or a dismissal. Only {@link LineageTracker} changes it. Safe for use by many threads.
  */
 public final class ReplacementStateFile {
 

@@ -35,9 +35,9 @@ record RestoreCompleteness(boolean isComplete, boolean isReplaced, List<BackupEn
             WriterName own,
             Map<RecordedRestore, BackupEntry> restored,
             Predicate<BackupEntry> isLost,
-            LineageState record)
+            LineageState state)
             throws IOException {
-        Set<TableName> elsewhere = record.restoredTables(
+        Set<TableName> elsewhere = state.restoredTables(
                 each -> each.status() == RecordedRestore.Status.REAL && !restored.containsKey(each));
         boolean isComplete = false;
         boolean isReplaced = false;
@@ -82,7 +82,7 @@ record RestoreCompleteness(boolean isComplete, boolean isReplaced, List<BackupEn
             Set<TableName> present = tablesFrom(restored, notEmpty::contains);
             // A location may have only backups of some of the node's tables.
             boolean isAll = notEmpty.stream().anyMatch(RestoreCompleteness::mayHaveAllTables)
-                    || record.isAllThatIsNeeded(present);
+                    || state.isAllThatIsNeeded(present);
             isReplaced |= !real.containsAll(notEmpty) && isAll && present.containsAll(needed);
         }
         return new RestoreCompleteness(isComplete, isReplaced, real);

@@ -84,7 +84,7 @@ public final class RestoreWait {
     /** Called when the replacement notice or a search has changed. Returns whether the wait has begun or ended. */
     public synchronized boolean update() {
         Optional<String> before = reason;
-        reason = replacement.data().awaitingRestore().flatMap(state -> whyWait(state.since()));
+        reason = replacement.tracker().awaitingRestore().flatMap(state -> whyWait(state.since()));
         restrictions.waitForRestore(reason.isPresent());
         if (!reason.equals(before)) {
             reason.ifPresentOrElse(gate::close, gate::open);
@@ -106,7 +106,7 @@ public final class RestoreWait {
         }
         return Optional.of(Sentences.join(
                 "This node has "
-                        + (replacement.data().record().wasEmptied
+                        + (replacement.tracker().state().wasEmptied()
                                 ? "started with an empty data directory"
                                 : "a new state directory")
                         + ", and does not know yet whether it must restore a backup",

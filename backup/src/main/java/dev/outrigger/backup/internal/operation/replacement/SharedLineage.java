@@ -30,7 +30,7 @@ public final class SharedLineage {
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_ATTEMPTS = 10;
 
-    private final LineageTracker data;
+    private final LineageTracker tracker;
     private final NewClusterQuery members;
     private final Optional<PlanStore> plans;
     private volatile boolean isDue;
@@ -58,8 +58,8 @@ public final class SharedLineage {
     }
 
     /** @param plans empty for a single node */
-    public SharedLineage(LineageTracker data, NewClusterQuery members, Optional<PlanStore> plans) {
-        this.data = data;
+    public SharedLineage(LineageTracker tracker, NewClusterQuery members, Optional<PlanStore> plans) {
+        this.tracker = tracker;
         this.members = members;
         this.plans = plans;
     }
@@ -93,14 +93,7 @@ public final class SharedLineage {
             return true;
         }
         NewClusterQuery.Answers answers = members.ask();
-        data.newData().update(own -> answers.states().stream().reduce(own, ReplacementState::merge));
-        since().filter(before.get()::isAfter)
-                .ifPresent(earlier -> data.change(next -> {
-                    next.lineage = next.lineage.merge(Lineage.from(earlier));
-                    if (next.lastOlder.isBefore(before.get())) { // Otherwise it makes up for a clock that is behind.
-                        next.lastOlder = Instant.EPOCH;
-                    }
-                }));
+        tracker.membersAnswered(before.get(), answers.states());
         return answers.established() ? join() : !answers.unknown();
     }
 
@@ -116,8 +109,7 @@ public final class SharedLineage {
         } catch (IOException | RuntimeException e) {
             return failed(e);
         }
-        data.change(next -> next.lineage = next.lineage.merge(shared));
-        data.newData().end();
+        tracker.joined(shared);
         return true;
     }
 
@@ -128,7 +120,7 @@ public final class SharedLineage {
     }
 
     private Optional<Instant> since() {
-        return data.newData().state().map(ReplacementState::since);
+        return tracker.replacementState().map(ReplacementState::since);
     }
 
     /** @param mayReplace whether the members have confirmed how old the data is. The plan store may have outlasted the data of an earlier cluster */
@@ -142,8 +134,8 @@ public final class SharedLineage {
                 if (shared.isEmpty() && !mayReplace) {
                     return false;
                 }
-                shared.ifPresent(found -> data.change(next -> next.lineage = next.lineage.merge(found.lineage())));
-                Shared own = new Shared(since, data.record().lineage);
+                shared.ifPresent(found -> tracker.merged(found.lineage()));
+                Shared own = new Shared(since, tracker.state().lineage());
                 if (shared.equals(Optional.of(own))
                         || store.write(NAME, stored.map(StoredPlan::version).orElse(PlanStore.ABSENT), own.encode())
                                 .isPresent()) {

@@ -5,7 +5,7 @@
  * and raises the replacement notice. A complete restore or a dismissal adopts it. The data is <em>new</em> from a start with a new state directory or
  * an emptied data directory until such a restore or dismissal.
  *
- * <p>{@code LineageTracker} has the answers, {@code ForeignBackupScan} applies the rule to a location, and {@code ReplacementService} is what jobs call.
+ * <p>{@code LineageTracker} owns the state and has the answers, {@code ForeignBackupScan} applies the rule to a location, and {@code ReplacementService} is what jobs call.
  */
 @NullMarked
 package dev.outrigger.backup.internal.operation.replacement;

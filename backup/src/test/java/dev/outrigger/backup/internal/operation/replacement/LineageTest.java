@@ -50,10 +50,10 @@ class LineageTest {
                 "restores":[{"backup_id":"b1","location":null,"backup_time":"2026-11-20T02:00:00Z","tables":["users"],\
                 "time":"2026-11-21T13:00:00.000Z","status":"presumed"}]}""";
 
-        LineageState record = LineageState.decode(sample.getBytes(UTF_8));
+        LineageState state = LineageState.decode(sample.getBytes(UTF_8));
 
-        assertThat(record.encode()).asString(UTF_8).isEqualTo(sample);
-        assertThat(LongStream.rangeClosed(1, 4).mapToObj(number -> standing(record.lineage, 10, number)))
+        assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
+        assertThat(LongStream.rangeClosed(1, 4).mapToObj(number -> standing(state.lineage(), 10, number)))
                 .containsExactly(Standing.OWN, Standing.OWN, Standing.DISMISSED, Standing.FOREIGN);
     }
 }

@@ -1,0 +1,57 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.backup.internal.disk.IoCall;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Tells which backups are older than the new data of a node. Only those can have what the node has lost. Clocks alone cannot tell that, so
+ * the first scan of each location and the stamps correct them. Immutable.
+ *
+ * @param lastOlder the time of the newest backup that a first scan has found
+ */
+record NewData(ReplacementState state, Instant lastOlder) {
+
+    /** Tells whether this data has neither scanned a location nor begun a backup, so that all backups there are older. */
+    boolean awaitsFirstScan(Location location) {
+        return !state.backedUp() && !wasScanned(location);
+    }
+
+    boolean wasScanned(Location location) {
+        return state.held().contains(location);
+    }
+
+    /** Tells whether a backup is older, whatever the clocks say. */
+    boolean isCertainlyOlder(Instant backup) {
+        return !backup.isAfter(lastOlder);
+    }
+
+    boolean isOlder(Instant backup) {
+        return backup.isBefore(state.since()) || isCertainlyOlder(backup);
+    }
+
+    /**
+     * Tells whether a backup is older, unless its stamp shows that it began after a backup that this data has made without a notice.
+     *
+     * @param firstOwn the sequence number of the first such backup at its location
+     */
+    boolean isOlder(BackupEntry backup, long firstOwn) {
+        return isOlder(backup.time()) && backup.stamp().map(LineageStamp::seen).orElse(0L) < firstOwn;
+    }
+
+    /**
+     * Tells whether a backup whose manifest cannot be read is older. Otherwise it may be the node's own, or that of a copy.
+     *
+     * @param storedAt asks when the store received the manifest; called only if that matters
+     */
+    boolean isUnreadableOlder(Location location, boolean onlyRead, IoCall<Optional<Instant>> storedAt)
+            throws IOException {
+        return (!state.backedUp() || onlyRead)
+                && (!wasScanned(location)
+                        || storedAt.run().filter(state.since()::isAfter).isPresent());
+    }
+}
