@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.store.Location;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -33,5 +34,10 @@ public interface BackupOwnership {
 
     default boolean isForeign(Optional<LineageStamp> stamp, Instant time) {
         return of(stamp, time, false) == Standing.FOREIGN;
+    }
+
+    /** Returns the adoption at a location that a restore has made in the last 7 days, or may still make. */
+    default Optional<RecentAdoption> recentAdoption(Location location) {
+        return Optional.empty();
     }
 }
