@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,9 +28,6 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
 
     /** Limits the estimate of {@link #reach}. Periods beyond the length of the longest series make no difference to it. */
     private static final int MAX_ESTIMATED_PERIODS = 100;
-
-    private static final String WITHOUT_INTERIM =
-            ", since the backups between a replacement notice and the restore may be empty";
 
     /** Creates a rule with one zone. */
     public CalendarRule(KeptPeriods periods, ZoneId zone) {
@@ -62,20 +58,6 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
      * @param newestFirst all backups that one writer has made for the rule
      */
     Map<BackupId, String> kept(List<WriterBackup> newestFirst) {
-        Map<BackupId, String> reasons = keptInAllZones(newestFirst);
-        // Interim backups may be empty or real, and those of one loss may be real while those of the next are empty.
-        for (long loss : newestFirst.stream()
-                .flatMap(backup -> backup.loss().stream())
-                .collect(Collectors.toCollection(TreeSet::new))) {
-            List<WriterBackup> others = newestFirst.stream()
-                    .filter(backup -> backup.loss().filter(own -> own >= loss).isEmpty())
-                    .toList();
-            keptInAllZones(others).forEach((id, reason) -> reasons.putIfAbsent(id, reason + WITHOUT_INTERIM));
-        }
-        return reasons;
-    }
-
-    private Map<BackupId, String> keptInAllZones(List<WriterBackup> newestFirst) {
         Map<BackupId, String> reasons = keptInZone(newestFirst);
         recordedZone.ifPresent(other -> new CalendarRule(periods, other)
                 .keptInZone(newestFirst)

@@ -30,6 +30,11 @@ public final class DataLossHistory {
         this.losses = Stream.concat(ofHolds, records.stream()).toList();
     }
 
+    /** Returns the interim backups of each loss. */
+    List<InterimRecordName> interims() {
+        return losses;
+    }
+
     /** Returns the sequence numbers of the holds after which nothing was restored. */
     public NavigableSet<Long> open() {
         return losses.stream()

@@ -133,7 +133,7 @@ final class Protections {
         return first;
     }
 
-    static <R extends KeepReason> Map<BackupId, KeepReason> wrap(
+    private static <R extends KeepReason> Map<BackupId, KeepReason> wrap(
             Map<BackupId, R> reasons, Function<R, KeepReason> wrapper) {
         return reasons.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, reason -> wrapper.apply(reason.getValue())));

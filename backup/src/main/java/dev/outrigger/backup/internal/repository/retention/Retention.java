@@ -4,20 +4,28 @@ import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Foreign;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.WithoutInterim;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.TableName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Decides which backups of a writer a rule may delete: those that none of the {@link Protections} keeps. Only the backups of the node's present
  * data count and expire, as their {@link Standing} tells.
+ *
+ * <p>A backup that may be empty, or that a copy of the node may have made, displaces no other one. The whole decision therefore runs with and
+ * without such backups, and a backup stays if any run keeps it.
  *
  * <p>Order comes from sequence numbers. Dates matter only to the calendar and to the age. Stateless.
  */
@@ -68,11 +76,34 @@ public final class Retention {
     }
 
     private static Map<BackupId, KeepReason> kept(RetentionRule rule, List<WriterBackup> counted, boolean withAge) {
+        Function<List<WriterBackup>, Map<BackupId, KeepReason>> run = backups -> Protections.firstOf(
+                List.of(Protections.fromRule(rule, backups), withAge ? Protections.young(rule, backups) : Map.of()));
         List<WriterBackup> own = withoutRivals(counted);
         return Protections.firstOf(List.of(
-                Protections.fromRule(rule, counted),
-                own.size() < counted.size() ? Protections.fromRule(rule, own) : Map.of(),
-                withAge ? Protections.young(rule, counted) : Map.of()));
+                withAndWithoutInterim(counted, run),
+                own.size() < counted.size() ? withAndWithoutInterim(own, run) : Map.of()));
+    }
+
+    /**
+     * Runs a decision with all backups, and for each loss without its and later interim backups. Interim backups may be empty or real, and
+     * those of one loss may be real while those of the next are empty.
+     *
+     * @return the backups that any run keeps
+     */
+    private static Map<BackupId, KeepReason> withAndWithoutInterim(
+            List<WriterBackup> newestFirst, Function<List<WriterBackup>, Map<BackupId, KeepReason>> run) {
+        Map<BackupId, KeepReason> kept = new HashMap<>(run.apply(newestFirst));
+        for (long loss : newestFirst.stream()
+                .flatMap(backup -> backup.loss().stream())
+                .collect(Collectors.toCollection(TreeSet::new))) {
+            List<WriterBackup> others = newestFirst.stream()
+                    .filter(backup -> backup.loss().filter(own -> own >= loss).isEmpty())
+                    .toList();
+            if (!others.stream().allMatch(backup -> kept.containsKey(backup.id()))) {
+                run.apply(others).forEach((id, reason) -> kept.putIfAbsent(id, new WithoutInterim(reason)));
+            }
+        }
+        return kept;
     }
 
     /** Leaves out each backup that a dismissal has adopted if it is newer than a backup of another standing, which it could displace. */
@@ -102,7 +133,7 @@ public final class Retention {
 
     /** Returns the backups that have a copy of a table which must stay, and the reason. */
     public static Map<BackupId, KeepReason> lastCopies(List<WriterBackup> newestFirst) {
-        return Protections.fromRequest(newestFirst);
+        return withAndWithoutInterim(newestFirst, Protections::fromRequest);
     }
 
     /**

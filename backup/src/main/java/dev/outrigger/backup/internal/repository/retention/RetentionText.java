@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.repository.retention.KeepReason.LastCopy;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.LastGoodBackup;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Recent;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.WithoutInterim;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Young;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
@@ -74,6 +75,9 @@ public record RetentionText(LibraryNames names, Location location) {
             return clause(foreign.copy()) + " among the backups that this node's present data has not made";
         } else if (reason instanceof BeforeNotice) {
             return "it is older than the replacement notice";
+        } else if (reason instanceof WithoutInterim without) {
+            return clause(without.reason())
+                    + ", since the backups between a replacement notice and the restore may be empty";
         }
         Young young = (Young) reason;
         return KeepSetting.forAge(young.minAge())
@@ -118,6 +122,8 @@ public record RetentionText(LibraryNames names, Location location) {
         } else if (reason instanceof Held) {
             return ". It stays until the tables of these older backups are restored from them and backed up again, or until "
                     + dismissal();
+        } else if (reason instanceof WithoutInterim without) {
+            return advice(without.reason());
         } else if (reason instanceof Calendar calendar) {
             return calendar.lastCopy().map(this::advice).orElse("");
         } else if (reason instanceof LastCopy copy) {

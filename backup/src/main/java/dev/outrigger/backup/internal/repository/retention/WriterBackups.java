@@ -133,7 +133,7 @@ public final class WriterBackups {
         List<WriterIndexEntry> entries = index.entries(writer);
         Set<BackupId> ids = entries.stream().map(WriterIndexEntry::id).collect(Collectors.toSet());
         // The holds are read after the index, since a hold is written before the first entry above it.
-        repository.requests().all(() -> readHolds(hasCalendar), () -> results = verifications.of(ids));
+        repository.requests().all(this::readHolds, () -> results = verifications.of(ids));
         Function<BackupId, ManifestBatchReader.Entry> versions = manifests.listById(ids);
         listed = entries.stream()
                 .map(entry -> new Listed(entry, versions.apply(entry.id())))
@@ -253,7 +253,7 @@ public final class WriterBackups {
         dropped = Optional.of(DroppedTables.read(repository, writer, name -> tables.contains(name.table())));
         results = knownResults;
         if (rule.isPresent()) {
-            readHolds(rule.get().calendar().isPresent());
+            readHolds();
             readChanges();
         }
         for (WriterIndexEntry entry : entries) {
@@ -264,10 +264,10 @@ public final class WriterBackups {
                 .collect(Collectors.toMap(Map.Entry::getKey, decision -> text.describe(decision.getValue())));
     }
 
-    private void readHolds(boolean hasCalendar) throws IOException {
+    private void readHolds() throws IOException {
         Holds read = Holds.read(repository, writer);
         holds = Optional.of(read);
-        interims = hasCalendar ? read.readInterims() : List.of();
+        interims = read.readLosses().interims();
     }
 
     /** Lists the change records, which {@link #known} then applies. A deletion repeats this after it has written its markers. */

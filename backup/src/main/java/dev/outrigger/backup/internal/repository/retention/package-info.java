@@ -12,7 +12,7 @@
  * If members have different values for one setting, each applies its own, and each cleanup can add a generation. An operator who removes
  * generations must first give every member all settings.
  *
- * <p><b>Interim backups.</b> The calendar runs once with all backups, and once for each loss without the interim backups of that loss and
+ * <p><b>Interim backups.</b> The decision runs once with all backups, and once for each loss without the interim backups of that loss and
  * of later ones. A rule reads the holds after the index, and the interim records after the holds. A new hold replaces the records and
  * restored holds that have its first number, which occurs if a disk is lost again before the next backup. A hold gains no second number
  * if it protects a table that was not restored. If that table was already missing from the last complete scheduled backup, the restore
