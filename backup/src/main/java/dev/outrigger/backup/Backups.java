@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
@@ -248,6 +249,10 @@ public final class Backups implements Extension, AutoCloseable {
         return queue.tasks();
     }
 
+    BackupOwnership ownership() {
+        return services.backup().ownership();
+    }
+
     private NewClusterQuery.Answers askMembers() {
         return topology.otherMembers().ask();
     }
@@ -285,7 +290,7 @@ public final class Backups implements Extension, AutoCloseable {
                                 search,
                                 queue,
                                 services.toolRestores(),
-                                services.backup().ownership()),
+                                ownership()),
                         services.repositories(),
                         refusal));
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The backups that the present data of a node has made or adopted, at all locations. Immutable.
@@ -24,8 +25,9 @@ import java.util.TreeMap;
  * grow with each backup, a deletion need not change it, and the members of a cluster can merge theirs in any order.
  *
  * @param unstampedFrom backups without a stamp belong to the data if they are not older than this
+ * @param restoreAdoption empty unless a restore has adopted foreign backups
  */
-record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
+record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<RestoreAdoption> restoreAdoption) {
 
     /** Above this number, processes with no backup seen for {@link #MIN_MEMORY} are forgotten. At worst, that raises a needless notice. */
     static final int MAX_PROCESSES = 1_000;
@@ -61,7 +63,11 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
 
     /** Returns the lineage of data that has no backup with a stamp. */
     static Lineage from(Instant unstampedFrom) {
-        return new Lineage(Map.of(), unstampedFrom);
+        return new Lineage(Map.of(), unstampedFrom, Optional.empty());
+    }
+
+    private Lineage withProcesses(Map<String, Numbers> more) {
+        return merge(new Lineage(more, unstampedFrom, Optional.empty()));
     }
 
     Standing standing(Optional<LineageStamp> stamped, Instant time, boolean hasNotice) {
@@ -90,7 +96,7 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
 
     Lineage withMade(LineageStamp stamp, Instant now) {
         Instant latest = Collections.max(List.of(now, lastSeen(processes))); // The clock may have been set back.
-        return merge(new Lineage(Map.of(stamp.process(), new Numbers(stamp.number(), 0, 0, latest)), unstampedFrom));
+        return withProcesses(Map.of(stamp.process(), new Numbers(stamp.number(), 0, 0, latest)));
     }
 
     Lineage withAdopted(List<BackupEntry> backups, boolean byRestore, Instant now) {
@@ -109,7 +115,7 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
                 .map(BackupEntry::time)
                 .min(Comparator.naturalOrder())
                 .orElse(unstampedFrom);
-        return merge(new Lineage(adopted, oldest));
+        return merge(new Lineage(adopted, oldest, byRestore ? RestoreAdoption.of(backups, now) : Optional.empty()));
     }
 
     /** Keeps the processes of some backups from being forgotten. */
@@ -119,7 +125,7 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
                 .flatMap(backup -> backup.stamp().stream())
                 .filter(stamp -> processes.containsKey(stamp.process()))
                 .forEach(stamp -> seen.put(stamp.process(), new Numbers(0, 0, 0, now)));
-        return merge(new Lineage(seen, unstampedFrom));
+        return withProcesses(seen);
     }
 
     Lineage merge(Lineage other) {
@@ -133,7 +139,11 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
                 .map(Map.Entry::getKey)
                 .toList();
         forgotten.forEach(all::remove);
-        return new Lineage(all, Collections.min(List.of(unstampedFrom, other.unstampedFrom)));
+        return new Lineage(
+                all,
+                Collections.min(List.of(unstampedFrom, other.unstampedFrom)),
+                Stream.concat(restoreAdoption.stream(), other.restoreAdoption.stream())
+                        .reduce(RestoreAdoption::merge));
     }
 
     private static Instant lastSeen(Map<String, Numbers> processes) {
@@ -153,6 +163,7 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
                                 .field("settled", process.getValue().settled())
                                 .field("dismissed", process.getValue().dismissed())
                                 .field("seen_on", process.getValue().seenOn()));
+        restoreAdoption.ifPresent(adoption -> json.object("restore_adoption", adoption::write));
     }
 
     static Lineage read(JsonObject json) {
@@ -166,6 +177,9 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom) {
                             process.longValue("dismissed"),
                             Instant.parse(process.string("seen_on"))));
         }
-        return new Lineage(processes, Instant.parse(json.string("unstamped_from")));
+        return new Lineage(
+                processes,
+                Instant.parse(json.string("unstamped_from")),
+                json.optionalObject("restore_adoption").map(RestoreAdoption::read));
     }
 }

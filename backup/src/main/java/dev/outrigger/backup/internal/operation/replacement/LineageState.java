@@ -113,6 +113,13 @@ record LineageState(
         return Optional.ofNullable(adoptions.get(location));
     }
 
+    /** Tells whether a location has foreign backups that a restore is about to adopt, or may still adopt. */
+    boolean mayAdoptByRestore(Location location) {
+        return adoption(location)
+                .map(PendingAdoption::isByRestore)
+                .orElse(noticeCause(location).isPresent());
+    }
+
     Set<TableName> restoredTables(Predicate<RecordedRestore> counts) {
         return recordedRestores.stream()
                 .filter(counts)

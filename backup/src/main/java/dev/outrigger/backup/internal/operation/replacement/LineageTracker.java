@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -43,6 +45,9 @@ public final class LineageTracker implements BackupOwnership {
     private final LineageFile lineageFile;
     private final ReplacementStateFile replacementFile;
     private final InstantSource clock;
+
+    /** The locations that this process has not scanned yet. */
+    private final Set<Location> unscanned = ConcurrentHashMap.newKeySet();
 
     /** Replaced only under the lock of this object. */
     private volatile LineageState state;
@@ -74,6 +79,7 @@ public final class LineageTracker implements BackupOwnership {
             stored = LineageState.of(Lineage.from(clock.instant()), false);
         }
         LineageTracker tracker = new LineageTracker(lineageFile, replacementFile, clock, stored);
+        tracker.unscanned.addAll(locations);
         tracker.change(now -> now.withoutNoticeCauses(location -> !locations.contains(location))
                 .withoutAdoptions(adoption -> !locations.contains(adoption.location())));
         return tracker;
@@ -116,6 +122,29 @@ public final class LineageTracker implements BackupOwnership {
                 ? Standing.FOREIGN
                 : now.lineage()
                         .standing(stamp, time, besideForeign || !now.notices().isEmpty());
+    }
+
+    @Override
+    public Optional<RecentAdoption> recentAdoption(Location location) {
+        // In this order, since each step is recorded before the one before it is forgotten.
+        boolean needsScan = needsScan(location);
+        LineageState now = state;
+        Optional<RecentAdoption> recent =
+                now.lineage().restoreAdoption().flatMap(adoption -> adoption.ifRecent(clock.instant()));
+        return needsScan || now.mayAdoptByRestore(location)
+                ? Optional.of(new RecentAdoption(
+                        Optional.empty(),
+                        recent.map(RecentAdoption::newestBackup).orElse(Instant.EPOCH)))
+                : recent;
+    }
+
+    /** Tells whether only a first scan by this process can show if a location has backups that new or restored data has not made. */
+    boolean needsScan(Location location) {
+        // Until the first backup, a location that had no backups may have been mounted since.
+        boolean mayHaveOlder = replacementState()
+                .filter(found -> !found.backedUp() || !found.clear().contains(location))
+                .isPresent();
+        return (mayHaveOlder || !state.recordedRestores().isEmpty()) && unscanned.contains(location);
     }
 
     boolean isForeign(BackupEntry backup) {
@@ -172,6 +201,7 @@ public final class LineageTracker implements BackupOwnership {
 
     /** Notes that the foreign backups of a location have their hold, if there are any. */
     void scanEnded(Location location, List<BackupEntry> backups) throws IOException {
+        unscanned.remove(location);
         replacementFile.update(replacement -> replacement.withHeld(location));
         changeLineage(lineage -> lineage.withSeen(backups, clock.instant()));
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.operation.replacement;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
@@ -140,7 +141,7 @@ public final class ReplacementService {
         return stamp;
     }
 
-    /** Called before a rule is applied, which must know what was adopted and what other members have made. */
+    /** Called before a rule is applied, which must know what was adopted, what may be adopted, and what other members have made. */
     public void beforeRule(BackupRepository repository) throws IOException {
         LineageState state = tracker.state();
         if (state.adoption(repository.location()).isPresent() || !state.recordedRestores().isEmpty()) {
@@ -151,6 +152,13 @@ public final class ReplacementService {
                         "The backups of other data at {} stay until the cleanup has made room",
                         repository.location(),
                         e);
+            }
+        } else if (tracker.needsScan(repository.location()) || state.mayAdoptByRestore(repository.location())) {
+            try {
+                scan(repository, false);
+            } catch (IOException e) {
+                Interrupts.throwIfInterrupted(e);
+                LOG.debug("It stays undecided whether a restore adopts backups at {}", repository.location(), e);
             }
         }
         sharedLineage.share();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
+import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import java.io.IOException;
@@ -55,5 +56,23 @@ class LineageTest {
         assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
         assertThat(LongStream.rangeClosed(1, 4).mapToObj(number -> standing(state.lineage(), 10, number)))
                 .containsExactly(Standing.OWN, Standing.OWN, Standing.DISMISSED, Standing.FOREIGN);
+    }
+
+    /** The sample of the optional field in format version 1. */
+    @Test
+    void aStoredAdoptionIsRecentForSevenDays() throws IOException {
+        String sample = """
+                {"format_version":1,"unstamped_from":"2026-11-21T12:00:00.000Z","processes":[],\
+                "restore_adoption":{"time":"2026-11-21T13:00:00.000Z","newest_backup":"2026-11-20T02:00:00.000Z"},\
+                "last_older":"2026-11-20T02:00:00.000Z","emptied":false,"filled":[],"notice_causes":[],"adoptions":[],"restores":[]}""";
+        Instant end = Instant.parse("2026-11-28T13:00:00Z");
+
+        LineageState state = LineageState.decode(sample.getBytes(UTF_8));
+
+        assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
+        RestoreAdoption adoption = state.lineage().restoreAdoption().orElseThrow();
+        assertThat(adoption.ifRecent(end.minusMillis(1)))
+                .contains(new RecentAdoption(Optional.of(end), Instant.parse("2026-11-20T02:00:00Z")));
+        assertThat(adoption.ifRecent(end)).isEmpty();
     }
 }
