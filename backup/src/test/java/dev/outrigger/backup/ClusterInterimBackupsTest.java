@@ -55,6 +55,21 @@ class ClusterInterimBackupsTest {
         assertThat(idsAfterTheRuleOf("n1")).containsExactly("real-3", "real-2", "real-1");
     }
 
+    @Test
+    void noMemberOfACopyAppliesALowerSettingNotEvenOneThatJoinsLater() throws Exception {
+        keep = "keep-last=1";
+        loseTheDisks("n1", "n2", "n3");
+        restore("n1", "tuesday");
+        loseTheDisks("n3");
+
+        for (String member : List.of("n1", "n2", "n3")) {
+            assertThat(idsAfterTheRuleOf(member)).containsExactly("tuesday", "monday", "sunday");
+        }
+
+        cluster.clock.advance(Duration.ofDays(8));
+        assertThat(idsAfterTheRuleOf("n2")).containsExactly("tuesday");
+    }
+
     private void loseTheDisks(String... names) throws Exception {
         for (String name : names) {
             cluster.node(name).close();

@@ -78,8 +78,7 @@ public final class StoredBackupService {
     }
 
     private BackupCatalog catalog(BackupRepository repository) throws IOException {
-        Optional<RetentionRule> rule = services.policies()
-                .recordedRetention(repository, services.backup().writer());
+        Optional<RetentionRule> rule = services.policies().recordedRetention(repository, services.backup());
         return new BackupCatalog(services.backup(), rule, repository, cache);
     }
 

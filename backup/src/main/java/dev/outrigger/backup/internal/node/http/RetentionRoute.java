@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.operation.catalog.RetentionPreview;
 import dev.outrigger.backup.internal.operation.catalog.RetentionPreview.Entry;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
+import dev.outrigger.backup.internal.repository.retention.DeferredSettings;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
@@ -209,6 +210,7 @@ public final class RetentionRoute {
                         + " of this node's backups and keep "
                         + (preview.backups().size() - deleted),
                 notAsked(rule, asked),
+                rule.deferred().map(DeferredSettings::describe).orElse(""),
                 services.policies().locations().isEmpty()
                         ? "This node has no policy yet, so the preview assumes backup-location=" + policy.location()
                         : "",

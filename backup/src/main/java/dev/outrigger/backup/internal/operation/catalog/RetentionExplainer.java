@@ -89,7 +89,9 @@ final class RetentionExplainer implements CatalogScan.Observer {
     /** Tells whether it matters when the store received a manifest, which costs a request. Any thread may call this. */
     @Override
     public boolean dependsOnStoredTime(Manifest manifest) {
-        return rule.flatMap(RetentionRule::calendar).isPresent()
+        return rule.map(RetentionRule::forAdopted)
+                        .flatMap(RetentionRule::calendar)
+                        .isPresent()
                 && manifest.status().isBackup()
                 && manifest.origin()
                         .filter(origin -> origin.writer().equals(context.writer()))

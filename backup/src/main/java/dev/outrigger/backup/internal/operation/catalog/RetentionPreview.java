@@ -55,7 +55,7 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
         Optional<RetentionRule> rule;
         List<WriterBackup> backups;
         try {
-            rule = settings.rule(repository, context.writer());
+            rule = settings.rule(repository, context);
             backups = new WriterBackups(context, repository, context.writer(), remembered).readFor(rule);
         } catch (UnreadableKeepRecordException e) {
             throw unreadable(e, UnreadableKeepRecordException.REMEDY);

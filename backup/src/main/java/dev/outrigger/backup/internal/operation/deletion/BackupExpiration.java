@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
+import dev.outrigger.backup.internal.repository.retention.DeferredSettings;
 import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepReason;
 import dev.outrigger.backup.internal.repository.retention.Retention;
@@ -79,7 +80,7 @@ public final class BackupExpiration {
     /** Records an operator's retention settings at the location. Then deletes the backups that neither they nor the recorded ones keep. */
     public List<BackupId> run(ForgottenSettingGuard settings) throws IOException {
         try {
-            settings.record(repository, context.writer());
+            settings.record(repository, context).ifPresent(this::reportDeferred);
         } catch (UnreadableKeepRecordException e) {
             reportSkipped(e);
             return List.of();
@@ -88,7 +89,7 @@ public final class BackupExpiration {
                     + StoreFullException.remedyAt(repository.location()));
             return List.of();
         }
-        return apply(() -> settings.rule(repository, context.writer()));
+        return apply(() -> settings.rule(repository, context));
     }
 
     @FunctionalInterface
@@ -231,6 +232,11 @@ public final class BackupExpiration {
                         .modifiedAt(new ManifestName(backup.id()))
                         .filter(written -> written.isBefore(selection.before().get()))
                         .isPresent();
+    }
+
+    private void reportDeferred(DeferredSettings settings) {
+        control.log(settings.describe());
+        LOG.warn("Retention at {}: {}", repository.location(), settings.describe());
     }
 
     private void reportSkipped(UnreadableKeepRecordException reason) {

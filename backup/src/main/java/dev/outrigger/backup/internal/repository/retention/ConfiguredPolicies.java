@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
@@ -113,7 +113,7 @@ public record ConfiguredPolicies(
     }
 
     /** Returns the retention rule of a location with what forgotten settings add to it, to tell people which backups stay. */
-    public Optional<RetentionRule> recordedRetention(BackupRepository repository, WriterName writer)
+    public Optional<RetentionRule> recordedRetention(BackupRepository repository, BackupContext context)
             throws IOException {
         Optional<RetentionRule> own = retention(repository.location());
         if (own.isEmpty()) {
@@ -122,7 +122,7 @@ public record ConfiguredPolicies(
         try {
             return keepSettings(repository.location())
                     .orElseThrow()
-                    .rule(repository, writer)
+                    .rule(repository, context)
                     .map(rule -> rule.withSuspension(suspension()));
         } catch (UnreadableKeepRecordException e) {
             return own.map(rule -> rule.withSuspension(Optional.of("the recorded retention settings cannot be read")));

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -14,10 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps a forgotten setting from deleting backups. What an operator has set is {@linkplain KeepRecord recorded} at the location, and goes on
- * keeping backups for every process that starts without it. The backup protocol has the proof, under "Forgotten settings". Immutable.
+ * keeping backups for every process that starts without it. The backup protocol has the proof, under "Forgotten settings". The record also
+ * tells a copy of a node which of its settings are {@linkplain DeferredSettings lower} than the original's. Immutable.
  *
  * @param policy with which this process runs
  * @param ofHost the policy before the operator's settings have changed it
@@ -70,17 +75,27 @@ public record ForgottenSettingGuard(
         return new ForgottenSettingGuard(policy, ofHost, given, names.map(KeepSetting::among));
     }
 
-    /** Records the given settings, unless the location has these values already. The values of forgotten settings stay. */
-    public void record(BackupRepository repository, WriterName writer)
+    /**
+     * Records the given settings, unless the location has these values already. The values of forgotten settings stay.
+     *
+     * @return the settings that were not recorded
+     */
+    public Optional<DeferredSettings> record(BackupRepository repository, BackupContext context)
             throws IOException, UnreadableKeepRecordException {
+        WriterName writer = context.writer();
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             KeepRecord last = read(repository, writer);
+            Optional<DeferredSettings> deferred = deferred(last, repository, context);
             Map<KeepSetting, String> next = valuesAfter(last);
+            deferred.ifPresent(lower -> lower.values()
+                    .keySet()
+                    .forEach(setting ->
+                            next.compute(setting, (same, any) -> last.values().get(setting))));
             try {
                 if (!next.equals(last.values())) {
                     last.writeNext(repository, next);
                 }
-                return;
+                return deferred;
             } catch (ObjectExistsException e) {
                 // The values of the other process must reach the next generation too.
             }
@@ -110,14 +125,55 @@ public record ForgottenSettingGuard(
         return next;
     }
 
-    /** Returns the rule that keeps what the policy keeps, and what it would keep with the forgotten settings; empty if all backups stay. */
-    public Optional<RetentionRule> rule(BackupRepository repository, WriterName writer)
+    /**
+     * Returns the rule that keeps what the policy keeps, and what it would keep with the forgotten settings; empty if all backups stay. A deletion
+     * must call this after it has found the standing of the backups, so that it knows of each adoption that has made one count.
+     */
+    public Optional<RetentionRule> rule(BackupRepository repository, BackupContext context)
             throws IOException, UnreadableKeepRecordException {
-        Map<KeepSetting, String> forgotten = forgottenValues(read(repository, writer));
-        Optional<RetentionRule> own = RetentionRule.of(policy);
-        return forgotten.isEmpty()
-                ? own
-                : own.flatMap(rule -> ruleWith(forgotten).map(rule::union));
+        KeepRecord last = read(repository, context.writer());
+        Map<KeepSetting, String> forgotten = forgottenValues(last);
+        Optional<DeferredSettings> deferred = deferred(last, repository, context);
+        return RetentionRule.of(policy)
+                .flatMap(own -> forgotten.isEmpty()
+                        ? Optional.of(own)
+                        : ruleWith(forgotten).map(own::union))
+                .map(rule -> rule.withDeferred(deferred));
+    }
+
+    /** Compares the given settings with those of the original: the recorded values, and otherwise those in the host's code. */
+    private Optional<DeferredSettings> deferred(KeepRecord last, BackupRepository repository, BackupContext context)
+            throws IOException {
+        Optional<RecentAdoption> adoption = context.ownership().recentAdoption(repository.location());
+        if (adoption.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<KeepSetting, String> original = new EnumMap<>(KeepSetting.class);
+        Stream.of(KeepSetting.values()).forEach(setting -> original.put(setting, setting.valueIn(ofHost)));
+        original.putAll(last.values());
+        // A host that passes a setting on in its code hides the value that it would have without that setting.
+        Set<KeepSetting> unknown = new HashSet<>(ofSidecar.orElse(Set.of()));
+        unknown.removeIf(setting -> given.contains(setting) || last.values().containsKey(setting));
+        Map<KeepSetting, String> lower = Stream.of(KeepSetting.values())
+                .filter(setting -> unknown.contains(setting) || (isGiven(setting) && isLower(setting, original)))
+                .collect(Collectors.toMap(setting -> setting, setting -> setting.valueIn(policy)));
+        // The first start of a node must record its settings, even before it has searched the location.
+        if (lower.isEmpty() || repository.index().entries(context.writer()).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new DeferredSettings(lower, ruleWith(original).filter(any -> unknown.isEmpty()), adoption.get()));
+    }
+
+    /** Tells whether the value of the policy could lose a backup that other values keep, or removes their last setting. */
+    private boolean isLower(KeepSetting setting, Map<KeepSetting, String> values) {
+        Map<KeepSetting, String> changed = new EnumMap<>(values);
+        changed.put(setting, setting.valueIn(policy));
+        Optional<RetentionRule> before = ruleWith(values);
+        Optional<RetentionRule> after = ruleWith(changed);
+        return before.isPresent() && after.isPresent()
+                ? !after.get().union(before.get()).equals(after.get())
+                : before.isPresent() || after.isPresent();
     }
 
     /** Returns the settings that the operator should set again. */

@@ -60,6 +60,9 @@ public sealed interface KeepReason {
     /** @param isAgeKnown whether the store has told when it received this backup and the newest one */
     record Young(Duration minAge, boolean isAgeKnown) implements KeepReason {}
 
+    /** @param reason why the rule of the original keeps a recently adopted backup; empty if it keeps all, or is not known */
+    record Adopted(DeferredSettings deferred, Optional<KeepReason> reason) implements KeepReason {}
+
     /** @param reason why the backup stays if the interim backups of a loss do not count */
     record WithoutInterim(KeepReason reason) implements KeepReason {}
 }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Adopted;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Foreign;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.WithoutInterim;
@@ -60,8 +61,9 @@ public final class Retention {
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
         List<WriterBackup> counted =
                 newestFirst.stream().filter(backup -> !backup.isForeign()).toList();
-        Map<BackupId, KeepReason> kept =
-                rule.map(known -> kept(known, counted, withAge)).orElse(Map.of());
+        Map<BackupId, KeepReason> kept = rule.map(known ->
+                        Protections.firstOf(List.of(kept(known, counted, withAge), adopted(known, counted, withAge))))
+                .orElse(Map.of());
         Map<BackupId, RetentionDecision> decisions = new LinkedHashMap<>();
         for (WriterBackup backup : newestFirst) {
             KeepReason reason = backup.isForeign() ? new Foreign() : kept.get(backup.id());
@@ -69,7 +71,13 @@ public final class Retention {
                 decisions.put(backup.id(), new Keep(reason));
             } else {
                 decisions.put(
-                        backup.id(), rule.isPresent() ? new Delete(rule.get()) : new Keep(new NoRule(backup.rule())));
+                        backup.id(),
+                        rule.isPresent()
+                                ? new Delete(
+                                        isSpared(backup, rule.get())
+                                                ? rule.get().forAdopted()
+                                                : rule.get())
+                                : new Keep(new NoRule(backup.rule())));
             }
         }
         return decisions;
@@ -82,6 +90,25 @@ public final class Retention {
         return Protections.firstOf(List.of(
                 withAndWithoutInterim(counted, run),
                 own.size() < counted.size() ? withAndWithoutInterim(own, run) : Map.of()));
+    }
+
+    /** Returns the recently adopted backups that the rule of the original keeps, if the settings of this node keep less. */
+    private static Map<BackupId, KeepReason> adopted(RetentionRule rule, List<WriterBackup> counted, boolean withAge) {
+        if (rule.deferred().isEmpty()) {
+            return Map.of();
+        }
+        DeferredSettings deferred = rule.deferred().get();
+        Optional<Map<BackupId, KeepReason>> byOriginal =
+                deferred.original().map(original -> kept(original, counted, withAge));
+        return counted.stream()
+                .filter(deferred::spare)
+                .map(WriterBackup::id)
+                .filter(id -> byOriginal.isEmpty() || byOriginal.get().containsKey(id))
+                .collect(Collectors.toMap(id -> id, id -> new Adopted(deferred, byOriginal.map(kept -> kept.get(id)))));
+    }
+
+    private static boolean isSpared(WriterBackup backup, RetentionRule rule) {
+        return rule.deferred().filter(deferred -> deferred.spare(backup)).isPresent();
     }
 
     /**

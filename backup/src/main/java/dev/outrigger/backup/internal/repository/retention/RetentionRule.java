@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param minAge how old the backup must be by the clock of the store; empty if the age does not matter
  * @param calendar keeps further backups; empty if the rule keeps no periods
  * @param suspension why the rule deletes nothing for now, as a clause that can follow "while"
+ * @param deferred the settings of the rule that do not apply to recently adopted backups
  */
 public record RetentionRule(
         RuleName name,
@@ -25,7 +26,19 @@ public record RetentionRule(
         long scheduled,
         Optional<Duration> minAge,
         Optional<CalendarRule> calendar,
-        Optional<String> suspension) {
+        Optional<String> suspension,
+        Optional<DeferredSettings> deferred) {
+
+    /** Creates a rule whose settings apply to all its backups. */
+    public RetentionRule(
+            RuleName name,
+            long keepLast,
+            long scheduled,
+            Optional<Duration> minAge,
+            Optional<CalendarRule> calendar,
+            Optional<String> suspension) {
+        this(name, keepLast, scheduled, minAge, calendar, suspension, Optional.empty());
+    }
 
     /** Returns how many newer good backups of the same rule must exist before one is deleted; 1 or more. */
     public long newerBackups() {
@@ -49,7 +62,16 @@ public record RetentionRule(
     }
 
     RetentionRule withSuspension(Optional<String> reason) {
-        return new RetentionRule(name, keepLast, scheduled, minAge, calendar, reason);
+        return new RetentionRule(name, keepLast, scheduled, minAge, calendar, reason, deferred);
+    }
+
+    RetentionRule withDeferred(Optional<DeferredSettings> settings) {
+        return new RetentionRule(name, keepLast, scheduled, minAge, calendar, suspension, settings);
+    }
+
+    /** Returns the rule that recently adopted backups must satisfy. It needs all the times that a decision needs. */
+    public RetentionRule forAdopted() {
+        return deferred.flatMap(DeferredSettings::original).map(this::union).orElse(this);
     }
 
     /** Returns a rule that keeps every backup that this one or another one keeps. */

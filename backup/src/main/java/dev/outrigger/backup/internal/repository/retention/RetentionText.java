@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Adopted;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.AmongForeign;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeChange;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeNotice;
@@ -75,6 +76,11 @@ public record RetentionText(LibraryNames names, Location location) {
             return clause(foreign.copy()) + " among the backups that this node's present data has not made";
         } else if (reason instanceof BeforeNotice) {
             return "it is older than the replacement notice";
+        } else if (reason instanceof Adopted adopted) {
+            return adopted.deferred().describeWait()
+                    + adopted.reason()
+                            .map(earlier -> ". The earlier settings keep it: " + clause(earlier))
+                            .orElse("");
         } else if (reason instanceof WithoutInterim without) {
             return clause(without.reason())
                     + ", since the backups between a replacement notice and the restore may be empty";

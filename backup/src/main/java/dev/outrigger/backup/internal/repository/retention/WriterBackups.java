@@ -127,7 +127,6 @@ public final class WriterBackups {
 
     /** Reads all backups with what a rule needs to decide. A calendar or an age costs one more request for each backup. */
     public List<WriterBackup> readFor(Optional<RetentionRule> rule) throws IOException, BadManifestException {
-        boolean hasCalendar = rule.flatMap(RetentionRule::calendar).isPresent();
         // The index is read afterwards, so that it has each existing backup that a declaration names.
         dropped = Optional.of(DroppedTables.read(repository, writer, any -> true));
         List<WriterIndexEntry> entries = index.entries(writer);
@@ -138,7 +137,10 @@ public final class WriterBackups {
         listed = entries.stream()
                 .map(entry -> new Listed(entry, versions.apply(entry.id())))
                 .toList();
-        needsTimes = hasCalendar || rule.flatMap(RetentionRule::minAge).isPresent();
+        needsTimes = rule.map(RetentionRule::forAdopted)
+                .filter(widest ->
+                        widest.calendar().isPresent() || widest.minAge().isPresent())
+                .isPresent();
         return readManifests(remembered.get());
     }
 
