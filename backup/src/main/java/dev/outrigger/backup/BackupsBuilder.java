@@ -80,7 +80,8 @@ public final class BackupsBuilder {
     final BackupSource source;
     final RestoreTarget target;
     final Path stateDirectory;
-    Optional<WriterName> writer = Optional.empty();
+    private Optional<WriterName> hostWriter = Optional.empty();
+    private Optional<WriterName> operatorWriter = Optional.empty();
     final List<Location> roots = new ArrayList<>();
     final Map<String, HostTaskType> hostTasks = new LinkedHashMap<>();
     ConfiguredPolicies policies = new ConfiguredPolicies(List.of());
@@ -165,13 +166,13 @@ public final class BackupsBuilder {
 
     /**
      * Applies settings from a map, a file or the environment, so that an operator can change roots, object store,
-     * policy, limits and keys without a new build of the host.
+     * writer, policy, limits and keys without a new build of the host.
      *
      * <p>Default: no such settings are read.
      *
-     * <p>The settings of the policy and of keys apply at {@link #open()}, whatever the order of the calls. They change
-     * the {@link #policy} of the host, or create a policy if there is none. If the host has several policies,
-     * {@link #open()} throws an {@link IllegalArgumentException} for any setting of the policy other than
+     * <p>The settings of the writer, the policy and keys apply at {@link #open()}, whatever the order of the calls.
+     * They change the {@link #policy} of the host, or create a policy if there is none. If the host has several
+     * policies, {@link #open()} throws an {@link IllegalArgumentException} for any setting of the policy other than
      * {@code backup-paused}.
      *
      * <p>Each other setting replaces what the host has set before this call, so call this method last to let the
@@ -180,7 +181,8 @@ public final class BackupsBuilder {
      *
      * <p>If the sidecar was given a setting of backups whose value is not in effect, the check {@code backup-settings}
      * fails. The node then makes no unencrypted backup if the setting names recipients, and runs no scheduled job if it
-     * asks for a pause. While the pause, a {@code keep} value or the time zone differs, retention deletes nothing.
+     * asks for a pause. While the writer, the pause, a {@code keep} value or the time zone differs, retention deletes
+     * nothing.
      *
      * @throws IllegalArgumentException if a value is blank or not valid, or if the result has both a KMS key and the
      *     encryption {@code AES256}
@@ -193,6 +195,7 @@ public final class BackupsBuilder {
         settings.ifSet(Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = TypedValues.flag(word));
         settings.ifSet(Setting.BACKUP_BYTES_PER_SECOND, text -> bytesPerSecond = OperatorRateLimit.parse(text));
         settings.ifSet(Setting.BACKUP_PARALLEL_SHARDS, text -> parallelShards(Integer.parseInt(text.strip())));
+        settings.ifSet(Setting.BACKUP_WRITER, text -> operatorWriter = Optional.of(OperatorWriter.parse(text)));
         keySources.add(settings);
         OperatorS3Settings operator = new OperatorS3Settings(settings);
         s3 = operator.replace(s3);
@@ -465,6 +468,10 @@ public final class BackupsBuilder {
      * <p>The name must stay the same after a restart, so set it if the node id does not, as with pods that come and go.
      * Backups under an earlier name stay until an operator deletes them.
      *
+     * <p>The {@linkplain #settings setting} {@code backup-writer} overrides this name, whatever the order of the calls,
+     * so that a copy of a node can have a name of its own. A host that declares {@code backup-writer} as one of its own
+     * settings gets the value instead, and passes it to this method.
+     *
      * <p>A {@linkplain #cluster(ShardPlacement, PeerAccess) cluster} needs a name, the same on all members.
      * {@link #open()} throws an {@link IllegalArgumentException} if a member has none.
      *
@@ -473,12 +480,16 @@ public final class BackupsBuilder {
      * @throws IllegalArgumentException if the name is empty or too long
      */
     public BackupsBuilder writer(String name) {
-        writer = Optional.of(new WriterName(name));
+        hostWriter = Optional.of(new WriterName(name));
         return this;
     }
 
     WriterName writer() {
-        return writer.orElseGet(() -> new WriterName(nodeId));
+        return namedWriter().orElseGet(() -> new WriterName(nodeId));
+    }
+
+    Optional<WriterName> namedWriter() {
+        return operatorWriter.or(() -> hostWriter);
     }
 
     /**
@@ -693,7 +704,7 @@ public final class BackupsBuilder {
      */
     @Deprecated
     public BackupsBuilder cluster(ShardPlacement newPlacement, dev.outrigger.backup.peer.PeerAccess newPeers) {
-        writer = writer.or(() -> Optional.of(new WriterName(product.name())));
+        hostWriter = hostWriter.or(() -> Optional.of(new WriterName(product.name())));
         return cluster(newPlacement, newPeers.toSpi());
     }
 

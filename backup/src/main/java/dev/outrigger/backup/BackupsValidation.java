@@ -29,8 +29,9 @@ final class BackupsValidation {
         if (isMember && settings.plans.isEmpty()) {
             throw new IllegalArgumentException("plans: none (expected: a store that all members of the cluster share)");
         }
-        if (isMember && settings.writer.isEmpty()) {
-            throw new IllegalArgumentException("writer: none (expected: the name of the cluster)");
+        if (isMember && settings.namedWriter().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "writer: none (expected: the name of the cluster, in backup-writer or in code)");
         }
         if (isMember && settings.waitForRestore) {
             throw new IllegalArgumentException("backup-wait-for-restore: true (expected: false in a cluster, whose new"

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.host.calendar.CronExpression;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -29,6 +30,7 @@ final class SettingsInEffect {
 
     private final Set<Location> roots;
     private final Set<Location> onlyRead;
+    private final WriterName writer;
     private final S3Settings s3;
     private final ConfiguredPolicies policies;
     private final KeysInEffect keys;
@@ -39,6 +41,7 @@ final class SettingsInEffect {
     SettingsInEffect(BackupsBuilder builder) {
         this.roots = Set.copyOf(builder.roots);
         this.onlyRead = Set.copyOf(builder.onlyRead);
+        this.writer = builder.writer();
         this.s3 = builder.s3InUse();
         this.policies = builder.policies;
         this.waitForRestore = builder.waitForRestore;
@@ -69,6 +72,7 @@ final class SettingsInEffect {
             case BACKUP_ROOTS -> locations(alone, setting).equals(roots);
             case BACKUP_ONLY_READ -> locations(alone, setting).equals(onlyRead);
             case BACKUP_LOCATION -> TypedValues.is(text, "none") || isLocation(Location.parse(text));
+            case BACKUP_WRITER -> text.equals(writer.value());
             case BACKUP_PAUSED -> operatorPolicy(List.of(alone)).paused() == policies.pauseSet();
             case BACKUP_WAIT_FOR_RESTORE -> TypedValues.flag(text) == waitForRestore;
             case BACKUP_BYTES_PER_SECOND -> OperatorRateLimit.parse(text).equals(bytesPerSecond);

@@ -67,13 +67,18 @@ final class UnusedSettings implements HealthCheck {
     }
 
     private static Optional<String> retentionStop(Set<Setting> differing) {
-        List<Setting> ofRetention = differing.stream()
-                .filter(setting ->
-                        KeepSetting.named(BackupSettings.name(setting)).isPresent() || setting == Setting.BACKUP_PAUSED)
-                .toList();
+        List<Setting> ofRetention =
+                differing.stream().filter(UnusedSettings::decidesWhatStays).toList();
         return ofRetention.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the backups do not use the sidecar's " + BackupSettings.names(ofRetention));
+    }
+
+    /** Without its own writer name, a copy of a node would apply its retention rule to the backups of the original. */
+    private static boolean decidesWhatStays(Setting setting) {
+        return setting == Setting.BACKUP_WRITER
+                || setting == Setting.BACKUP_PAUSED
+                || KeepSetting.named(BackupSettings.name(setting)).isPresent();
     }
 
     /** May read the private keys. */

@@ -122,7 +122,8 @@ class BackupsBuilderTest {
                     builder().root("s3://bucket").cluster(cluster.node("n1"), PeerAccess.of(PeerCredentials.none()));
             assertRejected(member::open, "plans: none (expected: a store that all members of the cluster share)");
             member.plans(new MemoryPlanStore());
-            assertRejected(member::open, "writer: none (expected: the name of the cluster)");
+            assertRejected(
+                    member::open, "writer: none (expected: the name of the cluster, in backup-writer or in code)");
             assertRejected(() -> member.writer("x".repeat(97)), "writer: 'xxx");
         }
     }

@@ -88,6 +88,7 @@ class SettingsInEffectTest {
         backup-wait-for-restore=true
         backup-bytes-per-second=50MB
         backup-parallel-shards=7
+        backup-writer=staging
         """.lines().map(line -> line.split("=", 2)).forEach(pair -> all.put(pair[0], pair[1]));
         all.put("backup-signing-key-file", file("signing", SIGNING_KEY));
         all.put("backup-accept-signing-key-file", file("old", OLD_KEY));
@@ -103,6 +104,7 @@ class SettingsInEffectTest {
                 .acceptUnsigned()
                 .waitForRestore()
                 .parallelShards(7)
+                .writer("staging")
                 .allowClear()
                 .root("s3://second")
                 .onlyRead("s3://second")

@@ -131,7 +131,7 @@ class UnusedSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"keep-monthly=12", "time-zone=Asia/Tokyo", "paused=yes"})
+    @ValueSource(strings = {"keep-monthly=12", "time-zone=Asia/Tokyo", "paused=yes", "writer=staging"})
     void retentionDeletesNothingAndSaysWhyUntilTheValuesAgree(String setting) throws Exception {
         makeTwoBackups();
         String reason = "while the backups do not use the sidecar's backup-" + setting.replaceAll("=.*", "");

@@ -99,7 +99,9 @@ public enum Setting {
     /** The lifecycle rule that deletes no current objects, although the store announces that it does. */
     S3_IGNORED_LIFECYCLE_RULE("the id of one lifecycle rule"),
     /** How long a failing liveness check is excused at most when a backup or restore pauses the host. */
-    LIVENESS_GRACE("a duration of up to 24h with its unit, such as 30m, or none");
+    LIVENESS_GRACE("a duration of up to 24h with its unit, such as 30m, or none"),
+    /** The name under which the node or the cluster makes its backups. */
+    BACKUP_WRITER("a name of up to 96 characters such as production.node-0, but not none and without $");
 
     /** What the error for a bad value adds to the value and to what is expected. */
     enum Detail {

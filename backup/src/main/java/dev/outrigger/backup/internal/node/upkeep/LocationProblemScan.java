@@ -140,7 +140,7 @@ final class LocationProblemScan {
                             + " times with a new state directory or with other data, so retention keeps old backups at "
                             + location
                             + " for each of these starts",
-                    "Put the state directory on a disk that outlasts a restart, and give each copy of the node its own writer name. If the node has all its data and you have deleted its empty backups, send "
+                    "Put the state directory on a disk that outlasts a restart, and give each copy of the node its own writer name with the setting backup-writer. If the node has all its data and you have deleted its empty backups, send "
                             + context.dismissRequest() + ", which lets retention delete those old backups"));
         }
     }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,20 @@ class SettingsOfTheSidecarTest {
                 "--data=" + directory.resolve("data")))) {
             AdminClient client = new AdminClient(node.start().opsAddress().getPort());
 
+            await().untilAsserted(() -> assertThat(
+                            client.json("/health/checks/backup-settings").string("status"))
+                    .isEqualTo("healthy"));
+        }
+    }
+
+    @Test
+    void kvNodeKeepsAWriterNameThatTheLibrarysSettingWouldRefuse() throws IOException, UsageException {
+        Settings own = Settings.fromEnvironment(Map.of("OUTRIGGER_BACKUP_WRITER", "kv$0"), List.of("backup-writer"));
+        try (Node node =
+                new Node(Options.parse(own, "--port=0", "--ops-port=0", "--data=" + directory.resolve("data")))) {
+            AdminClient client = new AdminClient(node.start().opsAddress().getPort());
+
+            assertThat(client.json("/api/v1/backups").string("writer")).isEqualTo("kv$0");
             await().untilAsserted(() -> assertThat(
                             client.json("/health/checks/backup-settings").string("status"))
                     .isEqualTo("healthy"));
