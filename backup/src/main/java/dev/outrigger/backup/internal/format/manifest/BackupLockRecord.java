@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param bootId the process or the attempt that writes
  * @param jobId the job that writes
  * @param createdAt when the backup was requested
- * @param sequence the sequence number of the backup, which stays the same in all attempts
+ * @param sequence the sequence number of the backup, which stays the same in all attempts once the index of the writer has it
  * @param recipients to which the attempt encrypts, and the complete tables are encrypted
  * @param series whose pieces the attempt and the complete tables have; empty for a full backup, and until the series is chosen
  * @param tables the tables of which files may exist
@@ -99,6 +99,11 @@ public record BackupLockRecord(
                 isSame ? series : Optional.empty(),
                 tables,
                 isSame ? completed : List.of());
+    }
+
+    public BackupLockRecord withSequence(long other) {
+        return new BackupLockRecord(
+                token, nodeId, bootId, jobId, createdAt, other, recipients, series, tables, completed);
     }
 
     /** Returns a copy for another series, in which no table counts as complete. */

@@ -115,7 +115,8 @@ final class BackupLock {
                                 () -> new BackupConflictException(
                                         "Another job is writing a backup with the id '" + id.clientId()
                                                 + "', or has left it unfinished. Wait for that job, or choose another backup_id."));
-        BackupLock lock = new BackupLock(repository, context, control, id, kept, held.takenOverBy(fresh), isNew);
+        BackupLockRecord taken = held.takenOverBy(fresh).withSequence(sequence(repository, context, id, held, fresh));
+        BackupLock lock = new BackupLock(repository, context, control, id, kept, taken, isNew);
         lock.reserved.retain(new HashSet<>(held.tables()));
         for (ManifestTable table : lock.completedTables()) {
             lock.putCompleted(table);
@@ -133,6 +134,24 @@ final class BackupLock {
             lock.write(List.of());
         }
         return lock;
+    }
+
+    /**
+     * Returns the number with which a backup continues. After a restart the node may have another writer name, whose backups are numbered
+     * separately. With too low a number, retention would take the newest backup for an old one and delete it.
+     */
+    private static long sequence(
+            BackupRepository repository,
+            BackupContext context,
+            BackupId id,
+            BackupLockRecord held,
+            BackupLockRecord fresh)
+            throws IOException {
+        boolean keepsNumber = held.bootId().equals(fresh.bootId())
+                || held.sequence() >= fresh.sequence()
+                || repository.index().entries(context.writer()).stream()
+                        .anyMatch(entry -> entry.id().equals(id) && entry.sequence() == held.sequence());
+        return keepsNumber ? held.sequence() : fresh.sequence();
     }
 
     long sequence() {
