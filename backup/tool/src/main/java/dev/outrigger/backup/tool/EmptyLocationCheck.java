@@ -91,7 +91,7 @@ final class EmptyLocationCheck {
                     at.location() + " has no backup of writer '" + writer + "', but it has "
                             + DisplayFormats.count(backups.size(), "backup") + " of "
                             + DisplayFormats.names(writers, DisplayFormats.MAX_NAMES)
-                            + ". Correct --writer, or replace it with an id that the command list shows."
+                            + ". Correct --writer or OUTRIGGER_BACKUP_WRITER, or give in its place an id that the command list shows."
                             + " If this node is new, give it a location of its own.");
         }
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import dev.outrigger.backup.internal.format.encryption.Identities;
 import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.backup.internal.format.encryption.KeySettings;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
@@ -28,7 +29,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The keys and S3 settings in the {@code OUTRIGGER_…} variables of a node, so that the tool works in the node's environment without options.
+ * The writer, keys and S3 settings in the {@code OUTRIGGER_…} variables of a node, so that the tool works in the node's environment without options.
  * Remembers which of them it has handed out. Used by one thread.
  *
  * <p>A variable is checked only when it is asked for. So a malformed variable does no harm if an option overrides it. An unusable variable
@@ -63,6 +64,10 @@ final class NodeEnvironment {
     /** Returns a variable without checking it, and without counting it as used. */
     Optional<String> peek(Setting setting) {
         return only(setting).value(setting);
+    }
+
+    Optional<String> writer() {
+        return text(Setting.BACKUP_WRITER, "the writer name of the node", WriterName::new);
     }
 
     Optional<String> s3Endpoint() {
@@ -103,6 +108,10 @@ final class NodeEnvironment {
         if (!(location instanceof S3Location)) {
             used.removeAll(List.of(Setting.S3_ENDPOINT, Setting.S3_REGION));
         }
+        reportUse();
+    }
+
+    void reportUse() {
         if (!used.isEmpty()) {
             List<String> names = used.stream().map(NodeEnvironment::name).toList();
             invocation.inform("Using " + String.join(", ", names) + " from the environment.");

@@ -35,7 +35,8 @@ final class RestoreChoice {
             if (id.isEmpty() && writer.isEmpty()) {
                 throw new ToolException(
                         ExitCode.USAGE,
-                        "No backup is named. Give the id of a backup, or --writer with the node whose newest backup to restore.");
+                        "No backup is named. Give the id of a backup, or name the writer whose newest backup to restore"
+                                + " in --writer or OUTRIGGER_BACKUP_WRITER.");
             }
             writer.ifPresent(Request::parse);
         }

@@ -40,7 +40,8 @@ final class RestoreCommand {
     @Option(
             names = "--writer",
             paramLabel = "NAME",
-            description = "The writer whose newest backup is restored: the node id, unless the host names a writer.")
+            description = "The writer whose newest backup is restored: the node id, unless the node has a writer name."
+                    + " Default without an ID: OUTRIGGER_BACKUP_WRITER.")
     private @Nullable String writer;
 
     @Option(names = "--replace", description = "Replaces existing tables. They are moved aside, and never deleted.")
@@ -64,7 +65,7 @@ final class RestoreCommand {
     /** @param steps called before each change of the file system */
     void run(LazyLocation source, Output output, Invocation invocation, Consumer<String> steps) throws IOException {
         RestoreChoice.Request request =
-                new RestoreChoice.Request(Optional.ofNullable(id), Optional.ofNullable(writer), ifAnyBackup);
+                new RestoreChoice.Request(Optional.ofNullable(id), writer(invocation), ifAnyBackup);
         Path directory = new PathArguments(invocation).path("--to", to);
         output.fields(json -> json.field("directory", PathArguments.show(directory)));
         boolean refusesTables = !replace && !ifEmpty;
@@ -80,5 +81,16 @@ final class RestoreCommand {
         } catch (IOException e) { // A local failure, since the location throws only StoreException.
             throw ToolException.unwritable(directory, e, "Then run the same command again.");
         }
+    }
+
+    /** An id makes the variable irrelevant, so that a copy of a node can restore a backup of the original in its own environment. */
+    private Optional<String> writer(Invocation invocation) {
+        if (writer != null || id != null) {
+            return Optional.ofNullable(writer);
+        }
+        NodeEnvironment variables = new NodeEnvironment(invocation, VariablePolicy.BINDING);
+        Optional<String> ofNode = variables.writer();
+        variables.reportUse();
+        return ofNode;
     }
 }

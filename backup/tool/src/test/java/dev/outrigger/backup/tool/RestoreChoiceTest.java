@@ -30,6 +30,33 @@ class RestoreChoiceTest extends ChoiceTestBase {
     }
 
     @Test
+    void theVariableOfTheNodeNamesTheWriterUnlessAnOptionOrAnIdIsGiven() throws Exception {
+        backup("original");
+        backups.writer = "staging.node-1";
+        backup("copy");
+        variables.put("OUTRIGGER_BACKUP_WRITER", " 'staging.node-1'");
+
+        Run own = tool("restore backups --to data");
+        assertThat(own.err()).contains("Using OUTRIGGER_BACKUP_WRITER from the environment.");
+        assertThat(restored(own)).isEqualTo("copy");
+        assertThat(restored(init())).isEqualTo("original");
+        assertThat(restored(tool("restore backups original --to data"))).isEqualTo("original");
+        assertThat(tool("list backups").out()).contains("original", "copy");
+    }
+
+    @Test
+    void aChangedOrMalformedVariableLetsNoNodeStartEmpty() throws Exception {
+        backup("b1");
+        String command = "restore backups --to data --if-empty --if-any-backup";
+
+        variables.put("OUTRIGGER_BACKUP_WRITER", "other");
+        tool(command).failed(ExitCode.NOT_FOUND, "has no backup of writer 'other'", "'node-1'");
+        variables.put("OUTRIGGER_BACKUP_WRITER", " ");
+        tool(command).failed(ExitCode.USAGE, "OUTRIGGER_BACKUP_WRITER: ''");
+        assertThat(restored(init())).isEqualTo("b1");
+    }
+
+    @Test
     void theNewestBackupOfTheWriterIsTakenWhateverTheClocksSay() throws Exception {
         backup("z-first");
         time = time.minusSeconds(1_000_000);
