@@ -36,6 +36,17 @@ spec:
           image: kv-node:latest # the image of the Dockerfile, in your registry
           imagePullPolicy: IfNotPresent
           env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            # The name survives the volume, and a copy in another namespace gets its own. A node that has backups already must keep its writer.
+            - name: OUTRIGGER_BACKUP_WRITER
+              value: $(POD_NAMESPACE).$(POD_NAME)
             - name: OUTRIGGER_DRAIN_SECONDS # three failed readiness probes, and 1 s more
               value: "16"
             - name: OUTRIGGER_TOKEN_FILE

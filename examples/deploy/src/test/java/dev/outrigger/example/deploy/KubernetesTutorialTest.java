@@ -64,7 +64,7 @@ class KubernetesTutorialTest {
     }
 
     @Test
-    void thePodAnswersItsProbesAndGetsItsNoteBackAfterTheVolumeIsDeleted(@TempDir Path directory) throws IOException {
+    void thePodAnswersItsProbesAndItsNoteReachesANewVolumeAndACopy(@TempDir Path directory) throws IOException {
         try (Deployment deployment = Deployment.begin(directory)) {
             PageCommands shell = deployment.tutorial().shell();
             shell.follow("3. Try it");
@@ -89,8 +89,14 @@ class KubernetesTutorialTest {
                 pod.loseVolume();
                 pod.start();
                 shell.follow("8. Delete the volume");
-                assertThat(shell.remaining()).isEmpty();
             }
+            shell.run(Deployment.copyCommand());
+            try (PodProcesses copy = deployment.pod("staging", Deployment.MANIFEST_OF_COPY, 0)) {
+                copy.start();
+                shell.set("NODE", copy.url());
+                shell.follow("9. Copy the data to another namespace");
+            }
+            assertThat(shell.remaining()).isEmpty();
         }
     }
 

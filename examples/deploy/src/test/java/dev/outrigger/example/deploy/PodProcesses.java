@@ -37,14 +37,17 @@ final class PodProcesses implements AutoCloseable {
             "OUTRIGGER_BACKUP_PORT", "tcp://127.0.0.1:1",
             "OUTRIGGER_BACKUP_PORT_1_TCP_ADDR", "127.0.0.1");
 
+    private final String namespace;
     private final String name;
-    private final PodSpec spec;
+    private PodSpec spec;
     private final PodFiles files;
     private final Map<String, String> credentials;
     private final int port;
     private final List<Running> started = new ArrayList<>();
 
-    PodProcesses(String name, PodSpec spec, PodFiles files, Map<String, String> credentials, int port) {
+    PodProcesses(
+            String namespace, String name, PodSpec spec, PodFiles files, Map<String, String> credentials, int port) {
+        this.namespace = namespace;
         this.name = name;
         this.spec = spec;
         this.files = files;
@@ -52,8 +55,26 @@ final class PodProcesses implements AutoCloseable {
         this.port = port;
     }
 
-    String name() {
-        return name;
+    String location() {
+        return variables(node()).get("OUTRIGGER_BACKUP_LOCATION");
+    }
+
+    /** Replaces the containers for later starts. The volume stays. */
+    void apply(PodSpec newSpec) {
+        spec = newSpec;
+    }
+
+    /** Changes a variable of both containers for later starts. */
+    void set(String variable, String value) {
+        unset(variable);
+        List.of(initContainer(), node())
+                .forEach(container -> container.getEnv().add(new EnvVar(variable, value, null)));
+    }
+
+    void unset(String variable) {
+        List.of(initContainer(), node())
+                .forEach(container ->
+                        container.getEnv().removeIf(each -> each.getName().equals(variable)));
     }
 
     PodFiles files() {
@@ -134,8 +155,10 @@ final class PodProcesses implements AutoCloseable {
                         variable.getName(),
                         expand(variable.getValue(), variables).replace("0.0.0.0", ADDRESS));
             } else {
-                assertThat(variable.getValueFrom().getFieldRef().getFieldPath()).isEqualTo("metadata.name");
-                variables.put(variable.getName(), name);
+                Map<String, String> fields = Map.of("metadata.namespace", namespace, "metadata.name", name);
+                String field = variable.getValueFrom().getFieldRef().getFieldPath();
+                assertThat(fields).containsKey(field);
+                variables.put(variable.getName(), fields.get(field));
             }
         }
         return variables;
@@ -190,8 +213,7 @@ final class PodProcesses implements AutoCloseable {
     }
 
     void backUp(String id) throws IOException {
-        String location = variables(node()).get("OUTRIGGER_BACKUP_LOCATION");
-        assertThat(post("/api/v1/backup", "{\"backup_id\":\"" + id + "\",\"location\":\"" + location + "\"}"))
+        assertThat(post("/api/v1/backup", "{\"backup_id\":\"" + id + "\",\"location\":\"" + location() + "\"}"))
                 .endsWith("\"status\":\"completed\"}\n");
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PodRestartTest {
 
     private static final String ENDPOINT = "OUTRIGGER_S3_ENDPOINT";
+    private static final String WRITER = "OUTRIGGER_BACKUP_WRITER";
 
     @TempDir
     static Path directory;
@@ -35,6 +36,7 @@ class PodRestartTest {
     static void deploy() throws IOException {
         deployment = Deployment.begin(directory);
         deployment.prepare();
+        deployment.tutorial().shell().run(Deployment.copyCommand());
     }
 
     @AfterAll
@@ -132,7 +134,7 @@ class PodRestartTest {
         pod.add("two");
         pod.backUp("second");
         pod.loseVolume();
-        deployment.request("DELETE", "/" + pod.name() + "/shard-0-data-second.tar.zst.age");
+        deployment.request("DELETE", Deployment.pathOf(pod.location()) + "/shard-0-data-second.tar.zst.age");
 
         assertThat(assertThatTheInitContainerRefuses(3)).contains("second", "first");
 
@@ -159,6 +161,73 @@ class PodRestartTest {
         assertThatTheNodeWaits();
     }
 
+    @Test
+    void aCopyInAnotherNamespaceReadsTheBackupsOfProductionAndWritesOnlyItsOwn() throws IOException {
+        pod.add("two");
+        backUpForRetention(pod, "second");
+        backUpForRetention(pod, "third");
+        pod.kill();
+        String ofProduction = deployment.objectsAt(pod.location());
+        assertThat(ofProduction).contains("second-cluster-metadata.json", "third-cluster-metadata.json");
+
+        try (PodProcesses copy = deployment.pod("staging", Deployment.MANIFEST_OF_COPY, pods - 1)) {
+            copy.set("OUTRIGGER_BACKUP_KEEP_FOR", "none");
+            copy.set("OUTRIGGER_BACKUP_KEEP_LAST", "1");
+            copy.start();
+            assertThat(copy.notes()).isEqualTo("one, two");
+            assertThatItIsHealthy(copy);
+            copy.add("staged");
+            backUpForRetention(copy, "older");
+            backUpForRetention(copy, "newer");
+            await().untilAsserted(() -> assertThat(copy.get("/api/v1/backups"))
+                    .contains("\"backup_id\":\"newer\"")
+                    .doesNotContain("\"backup_id\":\"older\""));
+
+            copy.apply(deployment.spec(Deployment.MANIFEST));
+            copy.loseVolume();
+            copy.start();
+            assertThat(copy.notes()).isEqualTo("one, two, staged");
+            assertThatItIsHealthy(copy);
+
+            copy.apply(deployment.spec(Deployment.MANIFEST_OF_COPY));
+            copy.loseVolume();
+            copy.start();
+            assertThat(copy.notes()).isEqualTo("one, two");
+            await().untilAsserted(() -> assertThat(copy.get("/health")).contains("restore its backup newer"));
+        }
+
+        assertThat(deployment.objectsAt(pod.location())).isEqualTo(ofProduction);
+        assertThatALossLeaves("one, two");
+    }
+
+    @Test
+    void inAnotherNamespaceTheSameManifestStartsEmptyButACopyOfNothingDoesNotStart() throws IOException {
+        try (PodProcesses other = deployment.pod("other", Deployment.MANIFEST, pods - 1);
+                PodProcesses copy = deployment.pod("staging", Deployment.MANIFEST_OF_COPY, pods++)) {
+            other.start();
+            assertThat(other.notes()).isEmpty();
+            assertThat(copy.runInitContainer().code()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void anEmptyVolumeWaitsForTheRightWriter() throws IOException {
+        pod.loseVolume();
+
+        pod.set(WRITER, "other");
+        assertThat(assertThatTheInitContainerRefuses(4)).contains(WRITER, "'default.my-node-");
+        pod.unset(WRITER);
+        assertThat(assertThatTheInitContainerRefuses(2)).contains(WRITER);
+
+        pod.apply(deployment.spec(Deployment.MANIFEST));
+        assertThatALossLeaves("one");
+    }
+
+    private static void backUpForRetention(PodProcesses node, String id) throws IOException {
+        assertThat(node.post("/api/v1/backup", "{\"backup_id\":\"" + id + "\",\"rule\":\"default\"}"))
+                .endsWith("\"status\":\"completed\"}\n");
+    }
+
     private void assertThatTheNodeWaits() {
         await().failFast(() -> pod.status(pod.node().getReadinessProbe()) == 200)
                 .untilAsserted(() -> {
@@ -173,9 +242,13 @@ class PodRestartTest {
         pod.loseVolume();
         pod.start();
         assertThat(pod.notes()).isEqualTo(notes);
-        assertThat(pod.get("/?verbose")).doesNotContain("may have lost its data");
+        assertThatItIsHealthy(pod);
+    }
+
+    private static void assertThatItIsHealthy(PodProcesses node) throws IOException {
+        assertThat(node.get("/?verbose")).doesNotContain("may have lost its data");
         await().untilAsserted(() ->
-                assertThat(pod.get("/health")).contains("\"healthy\"").doesNotContain("degraded", "unhealthy"));
+                assertThat(node.get("/health")).contains("\"healthy\"").doesNotContain("degraded", "unhealthy"));
     }
 
     private void assertThatTheInitContainerRefuses(String variable, String value, int code) throws IOException {

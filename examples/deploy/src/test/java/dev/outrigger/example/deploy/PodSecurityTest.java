@@ -92,20 +92,29 @@ class PodSecurityTest {
     }
 
     @Test
-    void theCommandsOfTheTutorialCreateItsSecretsAndReplaceItsClaim() throws IOException {
+    void theCommandsOfTheTutorialCreateItsSecretsReplaceItsClaimAndStartACopy() throws IOException {
         String kubectl = inRestrictedNamespace();
         for (Map.Entry<String, String> file :
                 Tutorial.files(KubernetesTutorialTest.PAGE).entrySet()) {
             Files.writeString(directory.resolve(Path.of(file.getKey()).getFileName()), file.getValue());
         }
-        PageCommands.of(KubernetesTutorialTest.PAGE, directory).follow(Deployment.KEYS_STEP);
+        PageCommands shell = PageCommands.of(KubernetesTutorialTest.PAGE, directory);
+        shell.follow(Deployment.KEYS_STEP);
+        shell.run(Deployment.copyCommand());
         List<String> claims = new ArrayList<>();
 
         for (String line : Files.readAllLines(ProjectFiles.file(KubernetesTutorialTest.PAGE))) {
             if (line.startsWith("kubectl rollout status")) { // Without a kubelet, it would wait forever.
                 await().untilAsserted(() -> cluster.kubectl(kubectl + "get pod my-node-0"));
                 claims.add(cluster.kubectl(kubectl + "get pvc -o jsonpath={.items[*].metadata.uid}"));
+            } else if (line.startsWith("kubectl -n staging rollout status")) {
+                await().untilAsserted(() -> assertThat(cluster.kubectl("-n staging get pod my-node-0 -o yaml"))
+                        .contains("- s3://my-bucket/default/$(POD_NAME)\n", "- default.$(POD_NAME)\n"));
+            } else if (line.equals("kubectl create namespace staging")) {
+                cluster.kubectl("create namespace staging");
+                cluster.kubectl("label namespace staging pod-security.kubernetes.io/enforce=restricted");
             } else if (line.startsWith("kubectl ") && !line.contains("port-forward")) {
+                // A namespace in the line comes later, and so wins.
                 cluster.kubectl(kubectl + line.substring("kubectl ".length()));
             }
         }
@@ -113,6 +122,8 @@ class PodSecurityTest {
         assertThat(claims).hasSize(2).doesNotHaveDuplicates().doesNotContain("");
         assertThat(cluster.kubectl(kubectl + "describe secret my-node-keys")).contains("prometheus.token:");
         assertThat(cluster.kubectl(kubectl + "describe secret my-node-s3")).contains("AWS_SECRET_ACCESS_KEY:");
+        assertThat(cluster.kubectl("-n staging get secrets,pvc -o name"))
+                .contains("my-node-keys", "my-node-s3", "disk-my-node-0");
     }
 
     /** Creates a namespace, and returns the option that selects it. */
