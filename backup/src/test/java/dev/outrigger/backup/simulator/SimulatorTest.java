@@ -138,7 +138,7 @@ class SimulatorTest {
                 " 92 | although member n2 has some",
                 "  3 | although the newest backup of this node or cluster",
                 "137 | although this node may replace the one that made",
-                " 35 | This node cannot restore or test the backup",
+                " 42 | This node cannot restore or test the backup",
                 " 26 | it has the earlier content"
             })
     @Tag("integration")
