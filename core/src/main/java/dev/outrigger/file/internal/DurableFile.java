@@ -43,17 +43,26 @@ public final class DurableFile {
         if (parent != null) {
             createDirectories(parent, modes, options);
         }
+        boolean isOwn = true;
         try {
             modes.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory, options)) {
                 throw e;
             }
+            isOwn = false;
         }
-        // Also if another process created it in this moment, and has not forced it yet.
-        forceDirectory(directory);
-        if (parent != null) {
-            forceDirectory(parent);
+        try {
+            // Also if another process created it in this moment, and has not forced it yet.
+            forceDirectory(directory);
+            if (parent != null) {
+                forceDirectory(parent);
+            }
+        } catch (IOException e) {
+            if (isOwn) {
+                deleteQuietly(directory, e); // The next call would find it, and take it for durable.
+            }
+            throw e;
         }
     }
 
@@ -94,9 +103,9 @@ public final class DurableFile {
         forceDirectory(file.toAbsolutePath().resolveSibling(""));
     }
 
-    private static void deleteQuietly(Path temporary, Exception reason) {
+    private static void deleteQuietly(Path path, Exception reason) {
         try {
-            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(path);
         } catch (IOException e) {
             reason.addSuppressed(e);
         }

@@ -10,6 +10,7 @@ import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.backup.store.file.HardLinks;
 import dev.outrigger.backup.store.s3.PartBuffers;
 import dev.outrigger.backup.store.s3.S3Connection;
 import dev.outrigger.backup.store.s3.S3Environment;
@@ -27,6 +28,7 @@ public final class ObjectStoreFactory implements AutoCloseable {
     private final AllowedLocations allowedLocations;
     private final S3Settings settings;
     private final Path partDirectory;
+    private final HardLinks links;
 
     // Guarded by this.
     private Optional<S3Connection> connection = Optional.empty();
@@ -36,13 +38,14 @@ public final class ObjectStoreFactory implements AutoCloseable {
      * Creates no client yet.
      *
      * @param roots the allowed locations
-     * @param settings of the S3 client, for roots that are buckets
+     * @param settings of the S3 client, for roots that are buckets; also tells whether a directory may lack hard links
      * @param partDirectory for parts of large uploads that do not fit into memory; need not exist, and nobody else uses it
      */
     public ObjectStoreFactory(AllowedLocations roots, S3Settings settings, Path partDirectory) {
         this.allowedLocations = roots;
         this.settings = settings;
         this.partDirectory = partDirectory;
+        this.links = new HardLinks(!settings.unconditionalAllowed());
     }
 
     /**
@@ -53,7 +56,7 @@ public final class ObjectStoreFactory implements AutoCloseable {
      */
     public ObjectStore open(Location location) throws IOException {
         if (location instanceof FileLocation file) {
-            return DirectoryStore.open(file, allowedLocations);
+            return DirectoryStore.open(file, allowedLocations, links);
         }
         allowedLocations.check(location);
         return new S3Store(connection(), (S3Location) location);

@@ -15,21 +15,23 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Writes an object into a directory. Retries only the final hard link: after a failed write, the system may have dropped earlier data too. */
+/** Writes an object into a directory. Retries only the step that names it: after a failed write, the system may have dropped earlier data too. */
 final class DirectorySink extends ObjectSink {
 
     private final ObjectName name;
     private final FileLocation location;
     private final Path target;
     private final TemporaryFile file;
+    private final HardLinks links;
     private final RequestRepeater repeater;
 
-    DirectorySink(ObjectName name, FileLocation location, Path target, TemporaryFile file, RequestRepeater repeater) {
+    DirectorySink(ObjectName name, FileLocation location, Path target, TemporaryFile file, HardLinks links, RequestRepeater repeater) {
         super(name);
         this.name = name;
         this.location = location;
         this.target = target;
         this.file = file;
+        this.links = links;
         this.repeater = repeater;
     }
 
@@ -61,7 +63,7 @@ final class DirectorySink extends ObjectSink {
                 "The file " + name + " at " + location + " was removed while it was written.",
                 "Try again. If that recurs, check that the disk stays mounted, and that no other program deletes files there.");
         try {
-            if (!file.linkTo(target)) {
+            if (!file.publishAs(target, links)) {
                 throw new ObjectExistsException(name);
             }
             return FileVersion.of(target)

@@ -1,5 +1,9 @@
 package dev.outrigger.backup.store.file;
 
+import java.io.Closeable;
+import java.nio.file.attribute.BasicFileAttributes;
+import dev.outrigger.text.IoCause;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChangedObjectException;
@@ -40,14 +44,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * Stores objects as regular files in one directory, which is created by the first write. A file is written under a temporary name, forced
- * to the disk, and linked to its final name. The link fails if the name is taken. Then the directory is forced to the disk. Links at an
- * object's name are not followed. Each operation resolves the directory again and checks it against the roots.
+ * to the disk, and linked to its final name. The link fails if the name is taken. Where {@link HardLinks} are missing and not required,
+ * the file is renamed instead. Then the directory is forced to the disk. Symbolic links at an object's name are not followed.
+ * Each operation resolves the directory again and checks it against the roots.
  */
 public final class DirectoryStore implements ReportingStore {
 
@@ -58,38 +62,45 @@ public final class DirectoryStore implements ReportingStore {
     private static final int NAMES_IN_MEMORY =
             (int) Math.max(20_000, Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 16 / 150));
 
+    private static final Set<IoCause> OUT_OF_REACH =
+            Set.of(IoCause.MISSING, IoCause.DENIED, IoCause.NOT_DIRECTORY, IoCause.LINK_LOOP);
+
     private final FileLocation location;
     private final AllowedLocations allowedLocations;
-    private final Consumer<Path> revalidation;
+    private final HardLinks links;
+    private final FileSystemCalls calls;
     private final Runnable answered;
 
+    /** Creates a store that can write only to a file system with hard links. */
     public DirectoryStore(FileLocation location, AllowedLocations roots) {
-        this(location, roots, DirectoryStore::revalidate);
+        this(location, roots, new HardLinks(true), FileSystemCalls.SYSTEM, () -> {});
     }
 
-    /** For tests that simulate the cache of a network file system. */
-    DirectoryStore(FileLocation location, AllowedLocations roots, Consumer<Path> revalidation) {
-        this(location, roots, revalidation, () -> {});
-    }
-
-    private DirectoryStore(
-            FileLocation location, AllowedLocations roots, Consumer<Path> revalidation, Runnable answered) {
+    DirectoryStore(
+            FileLocation location, AllowedLocations roots, HardLinks links, FileSystemCalls calls, Runnable answered) {
         this.answered = answered;
         this.location = location;
         this.allowedLocations = roots;
-        this.revalidation = revalidation;
+        this.links = links;
+        this.calls = calls;
+    }
+
+    /** Returns a store that requires hard links, after it has checked the location against the roots. */
+    public static DirectoryStore open(FileLocation location, AllowedLocations roots) throws IOException {
+        return open(location, roots, new HardLinks(true));
     }
 
     /** Returns a store after it has checked the location against the roots. */
-    public static DirectoryStore open(FileLocation location, AllowedLocations roots) throws IOException {
-        DirectoryStore store = new DirectoryStore(location, roots);
+    public static DirectoryStore open(FileLocation location, AllowedLocations roots, HardLinks links)
+            throws IOException {
+        DirectoryStore store = new DirectoryStore(location, roots, links, FileSystemCalls.SYSTEM, () -> {});
         store.call(Access.READ, store::directory);
         return store;
     }
 
     @Override
     public ObjectStore reportingTo(Runnable listener) {
-        return new DirectoryStore(location, allowedLocations, revalidation, listener);
+        return new DirectoryStore(location, allowedLocations, links, calls, listener);
     }
 
     @Override
@@ -103,14 +114,14 @@ public final class DirectoryStore implements ReportingStore {
             Path directory = createDirectory();
             Path target = directory.resolve(name.value());
             requireAbsent(name, target);
-            return new DirectorySink(name, location, target, TemporaryFile.create(directory, name), repeater);
+            return new DirectorySink(name, location, target, TemporaryFile.create(directory, name, calls), links, repeater);
         });
     }
 
     @Override
     public void force() throws IOException {
         call(Access.WRITE, () -> {
-            DurableFile.forceDirectory(directory());
+            calls.forceDirectory(directory());
             return true;
         });
     }
@@ -130,7 +141,7 @@ public final class DirectoryStore implements ReportingStore {
         return call(Access.WRITE, () -> {
             Path directory = createDirectory();
             Path target = directory.resolve(name.value());
-            try (TemporaryFile file = TemporaryFile.create(directory, name)) {
+            try (TemporaryFile file = TemporaryFile.create(directory, name, calls)) {
                 file.write(content, 0, content.length);
                 file.force();
                 file.renameTo(target);
@@ -308,7 +319,7 @@ public final class DirectoryStore implements ReportingStore {
         List<Location> children = new ArrayList<>();
         return call(Access.READ, () -> {
             forEachFile(directory(), "", file -> {
-                if (children.size() < limit && Files.isDirectory(file)) {
+                if (children.size() < limit && isDirectory(file)) {
                     // Uses a URI, because it preserves the bytes of the name in every locale.
                     Location.tryParse(location.directory()
                                     .resolve(file.getFileName())
@@ -321,9 +332,25 @@ public final class DirectoryStore implements ReportingStore {
         });
     }
 
+    private static boolean isDirectory(Path file) throws IOException {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).isDirectory();
+        } catch (IOException e) {
+            requireOutOfReach(e);
+            return false;
+        }
+    }
+
+    /** Throws a failure, unless it only says that the path leads to nothing that this process may open. */
+    private static void requireOutOfReach(IOException e) throws IOException {
+        if (!OUT_OF_REACH.contains(IoCause.of(e))) {
+            throw e;
+        }
+    }
+
     @Override
     public ObjectStore pieces() throws IOException {
-        return new DirectoryStore((FileLocation) location.child(PIECES), allowedLocations).reportingTo(answered);
+        return new DirectoryStore((FileLocation) location.child(PIECES), allowedLocations, links, calls, answered);
     }
 
     @Override
@@ -337,8 +364,9 @@ public final class DirectoryStore implements ReportingStore {
             Path directory = currentDirectory();
             Path file = directory.resolve(name.value());
             boolean deleted = FileVersion.of(file).isPresent() && Files.deleteIfExists(file);
-            if (deleted) {
-                DurableFile.forceDirectory(directory);
+            // Also if the file is gone: an earlier call may have removed it, and then failed to force the directory.
+            if (deleted || FileVersion.isTaken(directory)) {
+                calls.forceDirectory(directory);
             }
             return deleted;
         });
@@ -372,7 +400,7 @@ public final class DirectoryStore implements ReportingStore {
                 Files.deleteIfExists(file);
             }
             if (!unfinished.isEmpty()) {
-                DurableFile.forceDirectory(directory);
+                calls.forceDirectory(directory);
             }
         }
         return unfinished.size();
@@ -381,13 +409,29 @@ public final class DirectoryStore implements ReportingStore {
     @Override
     public StoreCapabilities probe(String owner) throws IOException {
         StoreProbe probe = new StoreProbe(this, owner);
+        try {
+            return probe(probe);
+        } catch (StoreException e) {
+            if (e.getCause() == null || !DiskErrors.mayBeUnsupported(e.getCause())) {
+                throw e;
+            }
+            Path existing = DiskErrors.existingPartOf(call(Access.READ, this::directory));
+            throw new MissingOperation(existing, probe.newName(), calls).explain(e, location);
+        }
+    }
+
+    private StoreCapabilities probe(StoreProbe probe) throws IOException {
         probe.removeLeftovers();
         removeUnfinished(probe.prefix(), false);
         ObjectName name = probe.newName();
-        putIfAbsent(name, new byte[0]); // Fails if the file system has no hard links, and says so.
-        delete(name);
+        Closeable removal = () -> delete(name);
+        try (removal) { // If both fail, the reason is that of the write.
+            putIfAbsent(name, new byte[0]); // Fails if required hard links are missing, and says so.
+            replace(name, new byte[0]);
+        }
+        DirectoryStore linking = new DirectoryStore(location, allowedLocations, links.asRequired(), calls, answered);
         // A file system gets no checksum, so it cannot verify one.
-        return new StoreCapabilities(probe.supportsConditionalPut(this::putIfAbsent), false);
+        return new StoreCapabilities(probe.supportsConditionalPut(linking::putIfAbsent), false);
     }
 
     /** Does nothing: each sink and each stream holds its own file. */
@@ -410,21 +454,12 @@ public final class DirectoryStore implements ReportingStore {
     /** Returns the directory for the lookup of a name, which must see what other machines have done. */
     private Path currentDirectory() throws IOException {
         Path directory = directory();
-        revalidation.accept(directory);
-        return directory;
-    }
-
-    /**
-     * The NFS client of Linux remembers for up to a minute whether a name exists. When the directory is opened, as by each listing, it asks the
-     * server for changes. See "close-to-open" and "Directory entry caching" in nfs(5).
-     */
-    @SuppressWarnings("StreamResourceLeak") // It is closed at once.
-    private static void revalidate(Path directory) {
         try {
-            Files.newDirectoryStream(directory).close();
+            calls.revalidate(directory);
         } catch (IOException e) {
-            // The directory need not exist. The lookup reports any failure that concerns it.
+            requireOutOfReach(e); // After any other failure, the lookup could answer from a stale cache.
         }
+        return directory;
     }
 
     private Path createDirectory() throws IOException {
@@ -435,7 +470,7 @@ public final class DirectoryStore implements ReportingStore {
     }
 
     private void requireAbsent(ObjectName name, Path target) throws IOException {
-        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+        if (FileVersion.isTaken(target)) {
             throw new ObjectExistsException(name);
         }
     }
@@ -446,7 +481,13 @@ public final class DirectoryStore implements ReportingStore {
         return files;
     }
 
-    private void forEachFile(Path directory, String prefix, Consumer<Path> visitor) throws IOException {
+    @FunctionalInterface
+    private interface FileVisitor {
+
+        void accept(Path file) throws IOException;
+    }
+
+    private void forEachFile(Path directory, String prefix, FileVisitor visitor) throws IOException {
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
             for (Path file : stream) {
                 answered.run();

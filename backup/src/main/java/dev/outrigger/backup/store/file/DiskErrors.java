@@ -1,5 +1,7 @@
 package dev.outrigger.backup.store.file;
 
+import java.io.Closeable;
+import java.util.Set;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -32,6 +34,8 @@ public final class DiskErrors {
     /** The size of a test write. It is more than a file system can keep in the inode of a file. */
     private static final int TRIAL_BYTES = 16 << 10;
 
+    private static final Set<IoCause> OUTAGES = Set.of(IoCause.DEVICE, IoCause.STALE_MOUNT, IoCause.TIMEOUT);
+
     private DiskErrors() {}
 
     /** Returns whether a write failed because its disk is full. */
@@ -41,11 +45,19 @@ public final class DiskErrors {
 
     /** Returns whether a write into a directory failed because the disk is full, or a quota is used up. */
     public static boolean isFull(IOException e, Path directory) {
-        return isFull(e) || tryWrite(directory) == Trial.NO_DATA;
+        // A disk or a server that fails takes no data either, but freeing space would not help.
+        return isFull(e) || (!OUTAGES.contains(IoCause.of(e)) && tryWrite(directory) == Trial.NO_DATA);
+    }
+
+    /** Tells whether an error may be one by which a file system says that it lacks an operation. Java has no type for those. */
+    static boolean mayBeUnsupported(Throwable e) {
+        IoCause cause = IoCause.of(e);
+        return !Thread.currentThread().isInterrupted()
+                && (cause == IoCause.UNKNOWN || (cause == IoCause.DENIED && !(e instanceof AccessDeniedException)));
     }
 
     /** How far a test write into a directory got. */
-    enum Trial {
+    private enum Trial {
         NO_FILE,
         /** The file was created, but its content could not be written. An exhausted quota has this effect. */
         NO_DATA,
@@ -53,10 +65,12 @@ public final class DiskErrors {
     }
 
     /** Writes a test file, which is unlinked as soon as it is open. */
-    static Trial tryWrite(Path directory) {
+    private static Trial tryWrite(Path directory) {
         Path trial = directory.resolve(".outrigger-trial-" + UUID.randomUUID());
         Trial reached = Trial.NO_FILE;
-        try (FileChannel file = FileChannel.open(trial, CREATE_NEW, WRITE, DELETE_ON_CLOSE)) {
+        Closeable removal = () -> Files.deleteIfExists(trial); // rclone brings an unlinked file back when it is closed.
+        try (removal;
+                FileChannel file = FileChannel.open(trial, CREATE_NEW, WRITE, DELETE_ON_CLOSE)) {
             reached = Trial.NO_DATA;
             ByteBuffer content = ByteBuffer.allocate(TRIAL_BYTES);
             while (content.hasRemaining()) {

@@ -29,6 +29,16 @@ record FileVersion(long bytes, Instant modified, String key) {
         }
     }
 
+    /** Tells whether anything has this name. Unlike {@link Files#exists}, it does not take an error for a no. */
+    static boolean isTaken(Path path) throws IOException {
+        try {
+            Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
     private static FileVersion of(BasicFileAttributes file) {
         return new FileVersion(file.size(), file.lastModifiedTime().toInstant(), inode(String.valueOf(file.fileKey())));
     }
@@ -37,6 +47,11 @@ record FileVersion(long bytes, Instant modified, String key) {
     private static String inode(String fileKey) {
         int label = fileKey.lastIndexOf("ino=");
         return fileKey.substring(label < 0 ? 0 : label + "ino=".length()).replace(")", "");
+    }
+
+    /** Compares all but the key, which some file systems derive from the name. */
+    boolean mayBeRenamed(FileVersion earlier) {
+        return bytes == earlier.bytes && modified.equals(earlier.modified);
     }
 
     StoredObject toStoredObject(ObjectName name) {

@@ -4,19 +4,14 @@ import dev.outrigger.backup.internal.disk.SyncingOutputStream;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileModes;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
@@ -32,29 +27,36 @@ final class TemporaryFile implements Closeable {
     private static final Pattern NAME_PATTERN = Pattern.compile("\\.(.+)\\.[0-9a-f]{15,16}\\.part");
 
     private final Path directory;
+    private final ObjectName name;
     private final Path path;
     private final SyncingOutputStream file;
-    private final Runnable afterLink;
+    private final FileSystemCalls calls;
 
-    private boolean isLinked;
+    private boolean isPublished;
 
-    private TemporaryFile(Path directory, Path path, SyncingOutputStream file, Runnable afterLink) {
+    /** The version of this file before a rename, which may have taken effect although it has failed. */
+    private Optional<FileVersion> beforeRename = Optional.empty();
+
+    private TemporaryFile(Path directory, ObjectName name, FileSystemCalls calls) throws IOException {
         this.directory = directory;
-        this.path = path;
-        this.file = file;
-        this.afterLink = afterLink;
+        this.name = name;
+        this.path = newPath(directory, name);
+        this.file = new SyncingOutputStream(
+                FileModes.inShared(directory).withReadOnlyFiles().createFile(path), path);
+        this.calls = calls;
     }
 
     /** Creates the file, for its owner only unless the directory is set up for a group. */
-    static TemporaryFile create(Path directory, ObjectName name) throws IOException {
-        return create(directory, name, () -> {});
+    static TemporaryFile create(Path directory, ObjectName name, FileSystemCalls calls) throws IOException {
+        return new TemporaryFile(directory, name, calls);
     }
 
-    /** For tests: {@code afterLink} runs while the file has both its temporary and its final name. */
-    static TemporaryFile create(Path directory, ObjectName name, Runnable afterLink) throws IOException {
-        Path path = directory.resolve(nameFor(name.value()));
-        FileChannel channel = FileModes.inShared(directory).withReadOnlyFiles().createFile(path);
-        return new TemporaryFile(directory, path, new SyncingOutputStream(channel, path), afterLink);
+    /** Returns a random temporary name. It has 16 hex digits, or 15 if the name of the object has the maximum length. */
+    static Path newPath(Path directory, ObjectName name) {
+        String start = "." + name.value() + "."
+                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+        return directory.resolve(
+                start.substring(0, Math.min(start.length(), MAX_NAME_BYTES - ".part".length())) + ".part");
     }
 
     /** Returns the object that a temporary file belongs to; empty for other files. */
@@ -65,6 +67,10 @@ final class TemporaryFile implements Closeable {
     static Optional<String> objectNameOf(String fileName) {
         Matcher matcher = NAME_PATTERN.matcher(fileName);
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
+    }
+
+    Path path() {
+        return path;
     }
 
     void write(byte[] bytes, int offset, int length) throws IOException {
@@ -82,76 +88,54 @@ final class TemporaryFile implements Closeable {
      * may have seen it, and a node may have deleted an older backup because of it.
      *
      * @return false if the final name is taken
-     * @throws ConditionalPutUnsupportedException if the file system has no hard links; a rename would replace an existing file
+     * @throws ConditionalPutUnsupportedException if hard links are required, and the file system has none
      */
-    boolean linkTo(Path target) throws IOException {
-        isLinked = isLinked || link(target); // An earlier call may have failed after it created the link.
-        if (isLinked) {
-            afterLink.run();
+    boolean publishAs(Path target, HardLinks links) throws IOException {
+        isPublished = isPublished || takeName(target, links); // An earlier call may have failed after it took the name.
+        if (isPublished) {
             Files.deleteIfExists(path); // A cleanup that finds the object may have deleted this name already.
-            DurableFile.forceDirectory(directory);
+            calls.forceDirectory(directory);
         }
-        return isLinked;
+        return isPublished;
     }
 
-    private boolean link(Path target) throws IOException {
+    private boolean takeName(Path target, HardLinks links) throws IOException {
         try {
-            Files.createLink(target, path);
+            return links.tryLink(target, path, name, calls) || renameIfAbsent(target);
         } catch (FileAlreadyExistsException e) {
-            if (!isSameFile(target)) {
-                return false;
-            }
+            return isThisFile(target);
         } catch (NoSuchFileException e) {
-            if (Files.exists(target)) {
-                return false; // The owner of the final name has removed this file as a leftover.
+            if (FileVersion.isTaken(target)) {
+                return isThisFile(target); // If not, the owner of the final name has removed this file as a leftover.
             }
             throw e;
-        } catch (UnsupportedOperationException e) {
-            throw withoutHardLinks();
-        } catch (FileSystemException e) {
-            throw hasNoHardLinks(e) ? withoutHardLinks() : e;
         }
+    }
+
+    /** Another writer can take the name between the two steps, as in a bucket without conditional writes. */
+    private boolean renameIfAbsent(Path target) throws IOException {
+        Optional<FileVersion> version = FileVersion.of(path);
+        calls.revalidate(directory);
+        if (FileVersion.isTaken(target)) {
+            return isThisFile(target);
+        }
+        beforeRename = version;
+        calls.rename(path, target);
         return true;
     }
 
-    /** Tells whether the file system lacks hard links: a test write succeeds, but a link under another name fails for the same reason. */
-    private boolean hasNoHardLinks(FileSystemException failure) throws IOException {
-        if (DiskErrors.isFull(failure) || DiskErrors.tryWrite(directory) != DiskErrors.Trial.DATA) {
-            return false;
-        }
-        Path other = directory.resolve(nameFor(objectNameOf(path).orElseThrow()));
-        try {
-            Files.createLink(other, path);
-        } catch (FileSystemException e) {
-            return Objects.equals(e.getReason(), failure.getReason());
-        }
-        Files.deleteIfExists(other);
-        return false;
-    }
-
-    /** Returns a random temporary name. It has 16 hex digits, or 15 if the name of the object has the maximum length. */
-    private static String nameFor(String object) {
-        String start = "." + object + "."
-                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-        return start.substring(0, Math.min(start.length(), MAX_NAME_BYTES - ".part".length())) + ".part";
-    }
-
     /** Returns whether the name is taken by this file. A network file system may repeat a request whose response was lost. */
-    private boolean isSameFile(Path target) throws IOException {
-        Optional<FileVersion> ours = FileVersion.of(path);
-        return ours.isPresent() && ours.equals(FileVersion.of(target));
-    }
-
-    private static ConditionalPutUnsupportedException withoutHardLinks() {
-        return new ConditionalPutUnsupportedException(
-                "The file system of the location has no hard links, which keep one backup from overwriting another.",
-                "Use one that has them, such as ext4, XFS or NFS, or use a bucket.");
+    private boolean isThisFile(Path target) throws IOException {
+        Optional<FileVersion> found = FileVersion.of(target);
+        return found.isPresent()
+                && (found.equals(FileVersion.of(path))
+                        || beforeRename.filter(found.get()::mayBeRenamed).isPresent());
     }
 
     /** Gives the file its final name, and replaces an existing file. */
     void renameTo(Path target) throws IOException {
-        Files.move(path, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        DurableFile.forceDirectory(directory);
+        calls.rename(path, target);
+        calls.forceDirectory(directory);
     }
 
     /** Removes the temporary file, if it still exists. */

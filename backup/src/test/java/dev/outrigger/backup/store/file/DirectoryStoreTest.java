@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.store.AllowedLocations;
-import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.LocationNotAllowedException;
@@ -73,7 +72,14 @@ class DirectoryStoreTest extends ObjectStoreContract {
         return new DirectoryStore(
                 location,
                 AllowedLocations.of(List.of(location)),
-                any -> assertThat(atServer.renameTo(file.toFile())).isTrue());
+                new HardLinks(true),
+                new FileSystemCalls() {
+                    @Override
+                    public void revalidate(Path any) {
+                        assertThat(atServer.renameTo(file.toFile())).isTrue();
+                    }
+                },
+                () -> {});
     }
 
     @Test
@@ -176,7 +182,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
         ObjectName anothers = new StoreProbe(store(), "node-2").newName();
         write(left, HELLO);
         write(anothers, HELLO);
-        TemporaryFile.create(directory, left); // not closed
+        TemporaryFile.create(directory, left, FileSystemCalls.SYSTEM); // not closed
         store().probe("node-1");
         assertThat(store().stat(left)).isEmpty();
         assertThat(store().stat(anothers)).isPresent();
@@ -281,25 +287,6 @@ class DirectoryStoreTest extends ObjectStoreContract {
         assertThat(DiskErrors.translate(
                         new FileSystemException(temporary, null, "Input/output error"), DiskErrors.Access.WRITE, at))
                 .hasMessageContaining(link + "/b1.json: the disk reports an I/O error.");
-    }
-
-    /** The system refuses a link to a directory with the error of a file system without hard links. */
-    @Test
-    @NeedsUnix("its error for a link that fails")
-    void aFileSystemWithoutHardLinksIsRecognized() throws Exception {
-        Path directory = Files.createDirectory(root.resolve("without-links"));
-        try (TemporaryFile file = TemporaryFile.create(directory, NAME);
-                Stream<Path> files = Files.list(directory)) {
-            Path temporary = files.findFirst().orElseThrow();
-            Files.delete(temporary);
-            Files.createDirectory(temporary);
-
-            assertThatThrownBy(() -> file.linkTo(directory.resolve(NAME.value())))
-                    .isInstanceOfSatisfying(
-                            ConditionalPutUnsupportedException.class,
-                            e -> assertThat(e.isPermanent()).isTrue());
-        }
-        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

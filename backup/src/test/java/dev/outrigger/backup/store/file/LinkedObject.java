@@ -33,16 +33,20 @@ public record LinkedObject(boolean exists, boolean isAcknowledged) {
         Path directory = TestFiles.directoryInMemory("link").toRealPath();
         FileLocation location = (FileLocation) Location.parse(directory.toString());
         Path target = directory.resolve(NAME.value());
-        TemporaryFile file = TemporaryFile.create(directory, NAME, () -> {
-            if (collected) {
-                collect(location);
-            }
-            if (failing) {
-                Thread.currentThread().interrupt(); // Closes the channel of the directory.
+        TemporaryFile file = TemporaryFile.create(directory, NAME, new FileSystemCalls() {
+            @Override
+            public void link(Path link, Path existing) throws IOException {
+                Files.createLink(link, existing);
+                if (collected) {
+                    collect(location);
+                }
+                if (failing) {
+                    Thread.currentThread().interrupt(); // Closes the channel of the directory.
+                }
             }
         });
         try {
-            boolean isAcknowledged = commit(new DirectorySink(NAME, location, target, file, RequestRepeater.NONE));
+            boolean isAcknowledged = commit(new DirectorySink(NAME, location, target, file, new HardLinks(true), RequestRepeater.NONE));
             return new LinkedObject(Files.exists(target), isAcknowledged);
         } finally {
             TestFiles.remove(directory);

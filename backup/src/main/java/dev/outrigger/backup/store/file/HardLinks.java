@@ -1,0 +1,114 @@
+package dev.outrigger.backup.store.file;
+
+import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
+import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.text.IoCause;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Creates hard links, and tells a file system that has none from one that has failed. No error code does that, so this class remembers what
+ * it has seen in each directory. The stores of a node share one. Safe for use by many threads.
+ */
+public final class HardLinks {
+
+    private final boolean required;
+
+    /** The identities of the directories in which a link has worked. */
+    private final Set<Object> working;
+
+    /** For the identity of each directory without links, how its file system refuses them. */
+    private final Map<Object, String> refusals;
+
+    /** @param required false if the operator accepts a store without conditional writes */
+    public HardLinks(boolean required) {
+        this(required, ConcurrentHashMap.newKeySet(), new ConcurrentHashMap<>());
+    }
+
+    private HardLinks(boolean required, Set<Object> working, Map<Object, String> refusals) {
+        this.required = required;
+        this.working = working;
+        this.refusals = refusals;
+    }
+
+    /** Returns a view that shares what is known, and accepts no file system without links. */
+    HardLinks asRequired() {
+        return new HardLinks(true, working, refusals);
+    }
+
+    /**
+     * Gives the temporary file of an object another name in its directory.
+     *
+     * @return false if the file system has no hard links
+     * @throws ConditionalPutUnsupportedException instead, if they are required
+     */
+    boolean tryLink(Path link, Path existing, ObjectName name, FileSystemCalls calls) throws IOException {
+        Path directory = existing.resolveSibling("");
+        Object identity = identityOf(directory);
+        try {
+            calls.link(link, existing);
+            working.add(identity);
+            return true;
+        } catch (FileAlreadyExistsException | NoSuchFileException e) {
+            throw e;
+        } catch (UnsupportedOperationException e) {
+            return withoutLinks();
+        } catch (FileSystemException e) {
+            String reason = String.valueOf(e.getReason());
+            if (working.contains(identity)
+                    || !(reason.equals(refusals.get(identity)) || isRefusal(e, directory, name, calls))) {
+                throw e;
+            }
+            refusals.put(identity, reason);
+            return withoutLinks();
+        }
+    }
+
+    /** Includes the device, because another file system may be mounted at the same path later. */
+    private static Object identityOf(Path directory) throws IOException {
+        return Objects.requireNonNullElse(
+                Files.readAttributes(directory, BasicFileAttributes.class).fileKey(), directory);
+    }
+
+    private boolean withoutLinks() throws ConditionalPutUnsupportedException {
+        if (required) {
+            throw new ConditionalPutUnsupportedException(
+                    "The file system of the location has no hard links, which keep one backup from overwriting another.",
+                    "Use one that has them, such as ext4, XFS or NFS, or " + ConditionalPutUnsupportedException.OVERRIDE);
+        }
+        return false;
+    }
+
+    /** Tells whether the file system takes a new file, and refuses to link that one for the same reason. */
+    private static boolean isRefusal(
+            FileSystemException failure, Path directory, ObjectName name, FileSystemCalls calls) throws IOException {
+        // rclone answers each request for a link with an I/O error. From a driver in the kernel, that error is real.
+        if (!DiskErrors.mayBeUnsupported(failure)
+                && !(failure instanceof AccessDeniedException)
+                && !(IoCause.of(failure) == IoCause.DEVICE && calls.isFuse(directory))) {
+            return false;
+        }
+        Path link = TemporaryFile.newPath(directory, name);
+        try (TemporaryFile trial = TemporaryFile.create(directory, name, calls)) {
+            trial.write(new byte[1], 0, 1);
+            trial.force();
+            try {
+                calls.link(link, trial.path());
+            } catch (FileSystemException e) {
+                return e.getClass() == failure.getClass() && Objects.equals(e.getReason(), failure.getReason());
+            }
+            Files.deleteIfExists(link);
+            return false;
+        }
+    }
+}
