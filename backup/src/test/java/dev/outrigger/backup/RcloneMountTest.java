@@ -43,6 +43,7 @@ class RcloneMountTest {
                             "--config=/dev/null",
                             "--cache-dir=" + home.resolve("cache"),
                             "--vfs-cache-mode=" + cacheMode,
+                            "--attr-timeout=1ms", // Shows in a short backup what a long one would meet.
                             "mount",
                             remote.toString(),
                             point.toString()));

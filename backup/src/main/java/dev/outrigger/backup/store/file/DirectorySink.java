@@ -66,7 +66,7 @@ final class DirectorySink extends ObjectSink {
             if (!file.publishAs(target, links)) {
                 throw new ObjectExistsException(name);
             }
-            return FileVersion.of(target)
+            return links.versionOf(target)
                     .orElseThrow(() -> again
                             ? new LostUploadException(gone, location, null)
                             : new StoreException(Kind.WAIT, gone, null))

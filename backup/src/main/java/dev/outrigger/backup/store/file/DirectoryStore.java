@@ -146,7 +146,7 @@ public final class DirectoryStore implements ReportingStore {
                 file.force();
                 file.renameTo(target);
             }
-            return FileVersion.of(target)
+            return links.versionOf(target)
                     .orElseThrow(() -> new NoSuchFileException(target.toString()))
                     .toStoredObject(name);
         });
@@ -156,7 +156,7 @@ public final class DirectoryStore implements ReportingStore {
     public Optional<StoredObject> stat(ObjectName name) throws IOException {
         return call(
                 Access.READ,
-                () -> FileVersion.of(currentDirectory().resolve(name.value()))
+                () -> links.versionOf(currentDirectory().resolve(name.value()))
                         .map(version -> version.toStoredObject(name)));
     }
 
@@ -171,7 +171,7 @@ public final class DirectoryStore implements ReportingStore {
         }
         return name -> {
             try {
-                return FileVersion.of(directory.resolve(name.value())).map(version -> version.toStoredObject(name));
+                return links.versionOf(directory.resolve(name.value())).map(version -> version.toStoredObject(name));
             } catch (IOException e) {
                 return Optional.empty();
             }
@@ -182,7 +182,7 @@ public final class DirectoryStore implements ReportingStore {
     public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
         return call(
                 Access.READ,
-                () -> FileVersion.of(currentDirectory().resolve(name.value())).map(FileVersion::modified));
+                () -> links.versionOf(currentDirectory().resolve(name.value())).map(FileVersion::modified));
     }
 
     @Override
@@ -191,7 +191,7 @@ public final class DirectoryStore implements ReportingStore {
     }
 
     private Optional<InputStream> open(ObjectName name, Path file) throws IOException {
-        Optional<FileVersion> version = FileVersion.of(file);
+        Optional<FileVersion> version = links.versionOf(file);
         if (version.isEmpty()) {
             return Optional.empty();
         }
@@ -206,7 +206,7 @@ public final class DirectoryStore implements ReportingStore {
     private InputStream reopen(ObjectName name, FileVersion version, long position) throws IOException {
         return call(Access.READ, () -> {
             Path file = currentDirectory().resolve(name.value());
-            if (!FileVersion.of(file).equals(Optional.of(version))) {
+            if (!links.versionOf(file).equals(Optional.of(version))) {
                 throw new ChangedObjectException(name);
             }
             return openAt(name, file, position);
@@ -301,7 +301,7 @@ public final class DirectoryStore implements ReportingStore {
             Path directory = directory();
             List<StoredObject> objects = new ArrayList<>();
             for (ObjectName name : names) {
-                FileVersion.of(directory.resolve(name.value()))
+                links.versionOf(directory.resolve(name.value()))
                         .ifPresent(version -> objects.add(version.toStoredObject(name)));
                 answered.run();
             }
@@ -363,7 +363,7 @@ public final class DirectoryStore implements ReportingStore {
         call(Access.DELETE, () -> {
             Path directory = currentDirectory();
             Path file = directory.resolve(name.value());
-            boolean deleted = FileVersion.of(file).isPresent() && Files.deleteIfExists(file);
+            boolean deleted = links.versionOf(file).isPresent() && Files.deleteIfExists(file);
             // Also if the file is gone: an earlier call may have removed it, and then failed to force the directory.
             if (deleted || FileVersion.isTaken(directory)) {
                 calls.forceDirectory(directory);

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.file;
 
+import java.util.function.Predicate;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -15,18 +16,43 @@ import java.util.Optional;
  * The version of a regular file. Other files are not objects.
  *
  * @param modified with nanoseconds, if the file system has them
- * @param key unique among the files of a device
+ * @param key unique among the files of a device, or the same for all of them
  */
 record FileVersion(long bytes, Instant modified, String key) {
 
     /** Reads the version of a file without following links. Empty if no regular file exists. */
     static Optional<FileVersion> of(Path path) throws IOException {
+        return of(path, device -> true);
+    }
+
+    /** @param keepsInodes tells for a {@linkplain #deviceOf device} whether a file keeps its inode number */
+    static Optional<FileVersion> of(Path path, Predicate<String> keepsInodes) throws IOException {
         try {
             BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            return file.isRegularFile() ? Optional.of(of(file)) : Optional.empty();
+            if (!file.isRegularFile()) {
+                return Optional.empty();
+            }
+            String fileKey = String.valueOf(file.fileKey());
+            String key = keepsInodes.test(device(fileKey, path)) ? inode(fileKey) : "0";
+            return Optional.of(
+                    new FileVersion(file.size(), file.lastModifiedTime().toInstant(), key));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns a text that identifies the file system of a directory while it is mounted. */
+    static String deviceOf(Path directory) throws IOException {
+        return device(
+                String.valueOf(
+                        Files.readAttributes(directory, BasicFileAttributes.class).fileKey()),
+                directory);
+    }
+
+    /** Windows has no file key, but a drive or a share for each file system. */
+    private static String device(String fileKey, Path path) {
+        int end = fileKey.indexOf(',');
+        return end < 0 ? String.valueOf(path.getRoot()) : fileKey.substring(0, end);
     }
 
     /** Tells whether anything has this name. Unlike {@link Files#exists}, it does not take an error for a no. */
@@ -37,10 +63,6 @@ record FileVersion(long bytes, Instant modified, String key) {
         } catch (NoSuchFileException e) {
             return false;
         }
-    }
-
-    private static FileVersion of(BasicFileAttributes file) {
-        return new FileVersion(file.size(), file.lastModifiedTime().toInstant(), inode(String.valueOf(file.fileKey())));
     }
 
     /** Returns {@code 17} of {@code (dev=fe01,ino=17)}. The device number may change with a restart. */

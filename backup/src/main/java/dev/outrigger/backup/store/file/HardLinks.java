@@ -1,5 +1,6 @@
 package dev.outrigger.backup.store.file;
 
+import java.util.Optional;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.text.IoCause;
@@ -10,7 +11,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -18,24 +18,24 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Creates hard links, and tells a file system that has none from one that has failed. No error code does that, so this class remembers what
- * it has seen in each directory. The stores of a node share one. Safe for use by many threads.
+ * it has seen on each device. The stores of a node share one. Safe for use by many threads.
  */
 public final class HardLinks {
 
     private final boolean required;
 
-    /** The identities of the directories in which a link has worked. */
-    private final Set<Object> working;
+    /** The devices on which a link has worked. */
+    private final Set<String> working;
 
-    /** For the identity of each directory without links, how its file system refuses them. */
-    private final Map<Object, String> refusals;
+    /** For each device without links, how it refuses them. */
+    private final Map<String, String> refusals;
 
     /** @param required false if the operator accepts a store without conditional writes */
     public HardLinks(boolean required) {
         this(required, ConcurrentHashMap.newKeySet(), new ConcurrentHashMap<>());
     }
 
-    private HardLinks(boolean required, Set<Object> working, Map<Object, String> refusals) {
+    private HardLinks(boolean required, Set<String> working, Map<String, String> refusals) {
         this.required = required;
         this.working = working;
         this.refusals = refusals;
@@ -54,30 +54,34 @@ public final class HardLinks {
      */
     boolean tryLink(Path link, Path existing, ObjectName name, FileSystemCalls calls) throws IOException {
         Path directory = existing.resolveSibling("");
-        Object identity = identityOf(directory);
+        String device = FileVersion.deviceOf(directory);
         try {
             calls.link(link, existing);
-            working.add(identity);
+            working.add(device);
+            refusals.remove(device); // A later mount can get the number of an earlier one.
             return true;
         } catch (FileAlreadyExistsException | NoSuchFileException e) {
             throw e;
         } catch (UnsupportedOperationException e) {
+            refusals.put(device, "");
             return withoutLinks();
         } catch (FileSystemException e) {
             String reason = String.valueOf(e.getReason());
-            if (working.contains(identity)
-                    || !(reason.equals(refusals.get(identity)) || isRefusal(e, directory, name, calls))) {
+            if (working.contains(device)
+                    || !(reason.equals(refusals.get(device)) || isRefusal(e, directory, name, calls))) {
                 throw e;
             }
-            refusals.put(identity, reason);
+            refusals.put(device, reason);
             return withoutLinks();
         }
     }
 
-    /** Includes the device, because another file system may be mounted at the same path later. */
-    private static Object identityOf(Path directory) throws IOException {
-        return Objects.requireNonNullElse(
-                Files.readAttributes(directory, BasicFileAttributes.class).fileKey(), directory);
+    /**
+     * Reads the version of a file. A file system without hard links needs no inodes, and makes their numbers up: with rclone, the number
+     * changes a moment after a rename. So it is no part of the version there.
+     */
+    Optional<FileVersion> versionOf(Path file) throws IOException {
+        return FileVersion.of(file, device -> !refusals.containsKey(device));
     }
 
     private boolean withoutLinks() throws ConditionalPutUnsupportedException {

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.store.file;
 
+import java.nio.file.attribute.FileTime;
+import java.nio.file.StandardCopyOption;
+import dev.outrigger.backup.store.StoredObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -132,6 +135,23 @@ class MountedShareTest {
             assertThatThrownBy(sink::commit).isInstanceOf(ObjectExistsException.class);
         }
         assertThat(directory.resolve(NAME.value())).hasContent("mine");
+    }
+
+    @Test
+    void withoutHardLinksAnotherInodeNumberIsNoChange() throws IOException {
+        share.link = UNSUPPORTED;
+        ObjectStore store = open(false);
+        StoredObject written = store.putIfAbsent(NAME, OURS);
+        Path file = directory.resolve(NAME.value());
+        Path copy = Files.write(directory.resolve("copy"), OURS);
+        Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
+        Files.move(copy, file, StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(store.stat(NAME)).contains(written);
+        assertThat(store.list("", "", 1)).containsExactly(written);
+
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        assertThat(store.stat(NAME).orElseThrow()).isNotEqualTo(written);
     }
 
     @Test
