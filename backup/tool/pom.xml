@@ -58,6 +58,15 @@
                 <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
             </exclusions>
         </dependency>
+        <!-- For profiles that aws login has set up; 0.6 MB. -->
+        <dependency>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>signin</artifactId>
+            <scope>runtime</scope>
+            <exclusions>
+                <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+            </exclusions>
+        </dependency>
         <!-- With a fixed width it asks JLine only for the width of characters, and needs no native code. -->
         <dependency>
             <groupId>me.tongfei</groupId>

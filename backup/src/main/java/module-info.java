@@ -25,6 +25,7 @@ module dev.outrigger.backup {
     requires static software.amazon.awssdk.profiles;
     requires static software.amazon.awssdk.regions;
     requires static software.amazon.awssdk.retries;
+    requires static software.amazon.awssdk.retries.api;
     requires static software.amazon.awssdk.services.s3;
     requires static software.amazon.awssdk.services.sts;
     requires static transitive org.jspecify;

@@ -106,13 +106,17 @@ class ProcessEnvironmentTest {
 
             Files.writeString(token, "of another cluster");
             assertThat(node(pod, trust, "s3://backups/kv"))
-                    .contains("backup: 502", "answered AssumeRoleWithWebIdentity", "400 InvalidIdentityToken");
+                    .contains("answered AssumeRoleWithWebIdentity", "400 InvalidIdentityToken");
 
             List<String> keys = List.of(pod.get(1), "AWS_ACCESS_KEY_ID=known", "AWS_SECRET_ACCESS_KEY=secret");
             List<String> properties =
                     List.of("-Dhttps.proxyHost=127.0.0.1", "-Dhttps.proxyPort=" + proxy.port(), "-Dhttps.proxyUser=me");
             assertThat(node(keys, with(properties, "-Dhttps.proxyPassword=p@ss"), "s3://backups/kv"))
                     .contains("backup: 502", "the certificate of the server is not accepted");
+            List<String> withoutPassword = with(with(properties, "-Dhttps.proxyPassword=p@ss"), trust.get(0));
+            assertThat(node(keys, withoutPassword, "s3://backups/kv"))
+                    .contains("Set javax.net.ssl.trustStorePassword")
+                    .doesNotContain("scheme and port");
             assertThat(node(keys, with(properties, "-Dhttps.proxyPassword=wrong"), "s3://backups/kv"))
                     .contains("backup: 502", "with 407: it needs a user and password");
         }

@@ -84,7 +84,8 @@ class RcloneMountTest {
                 assertThat(point.resolve("pieces")).isNotEmptyDirectory();
             }
             try (Stream<Path> files = Files.walk(point)) {
-                assertThat(files).noneMatch(file -> file.getFileName().toString().matches("\\..*|outrigger-probe.*"));
+                assertThat(files)
+                        .noneMatch(file -> file.getFileName().toString().matches("\\..*|outrigger-probe.*"));
             }
         }
     }

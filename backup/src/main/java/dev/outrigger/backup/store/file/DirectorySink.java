@@ -25,7 +25,13 @@ final class DirectorySink extends ObjectSink {
     private final HardLinks links;
     private final RequestRepeater repeater;
 
-    DirectorySink(ObjectName name, FileLocation location, Path target, TemporaryFile file, HardLinks links, RequestRepeater repeater) {
+    DirectorySink(
+            ObjectName name,
+            FileLocation location,
+            Path target,
+            TemporaryFile file,
+            HardLinks links,
+            RequestRepeater repeater) {
         super(name);
         this.name = name;
         this.location = location;

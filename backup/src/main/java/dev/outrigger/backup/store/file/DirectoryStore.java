@@ -1,9 +1,5 @@
 package dev.outrigger.backup.store.file;
 
-import java.io.Closeable;
-import java.nio.file.attribute.BasicFileAttributes;
-import dev.outrigger.text.IoCause;
-import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.ChangedObjectException;
@@ -20,11 +16,14 @@ import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.backup.store.file.DiskErrors.Access;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileModes;
+import dev.outrigger.text.IoCause;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -36,6 +35,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -114,7 +114,8 @@ public final class DirectoryStore implements ReportingStore {
             Path directory = createDirectory();
             Path target = directory.resolve(name.value());
             requireAbsent(name, target);
-            return new DirectorySink(name, location, target, TemporaryFile.create(directory, name, calls), links, repeater);
+            return new DirectorySink(
+                    name, location, target, TemporaryFile.create(directory, name, calls), links, repeater);
         });
     }
 

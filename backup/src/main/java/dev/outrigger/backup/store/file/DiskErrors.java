@@ -1,7 +1,5 @@
 package dev.outrigger.backup.store.file;
 
-import java.io.Closeable;
-import java.util.Set;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -15,6 +13,7 @@ import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.text.IoCause;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,6 +22,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.store.file;
 
-import java.util.function.Predicate;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The version of a regular file. Other files are not objects.
@@ -44,8 +44,8 @@ record FileVersion(long bytes, Instant modified, String key) {
     /** Returns a text that identifies the file system of a directory while it is mounted. */
     static String deviceOf(Path directory) throws IOException {
         return device(
-                String.valueOf(
-                        Files.readAttributes(directory, BasicFileAttributes.class).fileKey()),
+                String.valueOf(Files.readAttributes(directory, BasicFileAttributes.class)
+                        .fileKey()),
                 directory);
     }
 

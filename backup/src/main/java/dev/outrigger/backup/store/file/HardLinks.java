@@ -1,6 +1,5 @@
 package dev.outrigger.backup.store.file;
 
-import java.util.Optional;
 import dev.outrigger.backup.store.ConditionalPutUnsupportedException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.text.IoCause;
@@ -13,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -88,7 +88,8 @@ public final class HardLinks {
         if (required) {
             throw new ConditionalPutUnsupportedException(
                     "The file system of the location has no hard links, which keep one backup from overwriting another.",
-                    "Use one that has them, such as ext4, XFS or NFS, or " + ConditionalPutUnsupportedException.OVERRIDE);
+                    "Use one that has them, such as ext4, XFS or NFS, or "
+                            + ConditionalPutUnsupportedException.OVERRIDE);
         }
         return false;
     }

@@ -1,20 +1,15 @@
 package dev.outrigger.backup.store.s3;
 
-import static dev.outrigger.backup.store.s3.NoCredentialsException.advise;
-
+import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.Diagnosis;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
-import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 
-/** The profile that the AWS SDK uses, and advice about it for errors. Errors quote nothing from the files except names of profiles. */
+/** The profile that the AWS SDK uses. Errors quote nothing from the files except names of profiles. */
 record AwsProfile(ProfileFile files, String name) {
 
     private static final String DEFAULT = "default";
-    private static final String SSO_CLIENT = "software/amazon/awssdk/services/sso/SsoClient.class";
 
     /** Reads the AWS config and credentials files of this process. */
     static AwsProfile load() throws MalformedAwsSettingsException {
@@ -57,50 +52,18 @@ record AwsProfile(ProfileFile files, String name) {
                 .map(section -> this + " names a section of services that does not exist");
     }
 
-    private boolean isMissing() {
-        return !name.equals(DEFAULT) && files.profile(name).isEmpty();
+    boolean exists() {
+        return files.profile(name).isPresent();
     }
 
-    /** Says what to do if the default chain of the SDK has found no credentials. */
-    Diagnosis diagnosisWithoutCredentials() {
-        if (isMissing()) {
-            return advise("Correct AWS_PROFILE: " + this + " does not exist.");
-        }
-        Optional<String> login = singleSignOn().map(profile -> "Log in with aws sso login --profile " + profile + ".");
-        if (login.isPresent() && AwsProfile.class.getClassLoader().getResource(SSO_CLIENT) == null) {
-            return advise("Add software.amazon.awssdk:sso and ssooidc to the class path, for the single sign-on of "
-                    + this + ".");
-        }
-        if (property("role_arn").isPresent()) {
-            return advise(login.orElse(""))
-                    .and("Check that the source of " + this + " may assume its role without MFA")
-                    .andLogHas("the error");
-        }
-        if (login.isPresent()) {
-            return advise(login.get())
-                    .and("The user needs access to the role of that profile")
-                    .andLogHas("the error");
-        }
-        if (property("credential_process").isPresent()) {
-            return advise("Check that the credential_process of " + this + " succeeds")
-                    .andLogHas("the error");
-        }
-        return advise("Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "
-                + (files.profile(name).isPresent() ? "add keys to " + this : "name a profile in AWS_PROFILE")
-                + ", or give the machine a role.");
+    /** Tells whether the operator has named a profile that does not exist. */
+    boolean isMissing() {
+        return !name.equals(DEFAULT) && !exists();
     }
 
-    /** Returns the name of the profile with single sign-on, which may be the source of a role. */
-    private Optional<String> singleSignOn() {
-        Set<String> seen = new HashSet<>();
-        Optional<Profile> next = files.profile(name);
-        while (next.isPresent() && seen.add(next.get().name())) {
-            if (next.get().properties().keySet().stream().anyMatch(key -> key.startsWith("sso_"))) {
-                return next.map(Profile::name);
-            }
-            next = next.get().property("source_profile").flatMap(files::profile);
-        }
-        return Optional.empty();
+    /** Tells whether a client takes anything from the profile. If not, the profile may be meant for another store. */
+    static boolean isUsedWith(S3Settings settings) {
+        return settings.endpoint().isEmpty() || settings.credentials().isEmpty();
     }
 
     @Override

@@ -51,10 +51,8 @@ final class FailedHostInterceptor implements ExecutionInterceptor {
     FailedHostInterceptor(S3Settings settings, Proxies proxies, AwsProfile profile) {
 
         this.proxies = proxies;
-        boolean usesProfile =
-                settings.endpoint().isEmpty() || settings.credentials().isEmpty();
         this.hint = profile.mistake()
-                .filter(text -> usesProfile)
+                .filter(text -> AwsProfile.isUsedWith(settings))
                 .map(text -> "Also check AWS_PROFILE and the file config: " + text + ".")
                 .orElse("");
     }

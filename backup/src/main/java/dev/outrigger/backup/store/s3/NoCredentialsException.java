@@ -1,6 +1,8 @@
 package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.Diagnosis;
+import dev.outrigger.text.Sentences;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
 /** Thrown if a request cannot be signed. Its cause may be an answer of STS or of single sign-on. */
@@ -11,15 +13,16 @@ final class NoCredentialsException extends SdkClientException {
     private final Diagnosis diagnosis;
     private final boolean webIdentity;
 
-    NoCredentialsException(Diagnosis diagnosis, boolean webIdentity, Throwable cause) {
+    /** @param diagnosis its cause names the source and why it has failed, and may be empty */
+    NoCredentialsException(Diagnosis diagnosis, boolean webIdentity, @Nullable Throwable cause) {
         super(SdkClientException.builder().message("no credentials").cause(cause));
         this.diagnosis = diagnosis;
         this.webIdentity = webIdentity;
     }
 
-    /** Returns the diagnosis that a source of credentials gives if it fails. */
+    /** Returns a diagnosis whose remedy says all. */
     static Diagnosis advise(String remedy) {
-        return new Diagnosis("There are no credentials", remedy);
+        return new Diagnosis("", remedy);
     }
 
     boolean isOfWebIdentity() {
@@ -28,6 +31,7 @@ final class NoCredentialsException extends SdkClientException {
 
     /** Returns the diagnosis with the location added, which the source of the credentials does not know. */
     Diagnosis diagnosisFor(String place) {
-        return new Diagnosis(diagnosis.cause() + " for " + place, diagnosis.remedy(), false, diagnosis.refersToLog());
+        String cause = Sentences.join("There are no credentials for " + place, diagnosis.cause());
+        return new Diagnosis(cause, diagnosis.remedy(), false, diagnosis.refersToLog());
     }
 }

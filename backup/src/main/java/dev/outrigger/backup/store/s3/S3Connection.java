@@ -53,23 +53,19 @@ public final class S3Connection implements AutoCloseable {
         this.readAhead = new ObjectStore.ReadAhead(
                 new Semaphore(settings.maxConnections() / 2), new ChunkPool(ChunkPool.CHUNK_BYTES, READ_AHEAD_BYTES));
         Proxies proxies = new Proxies(environment);
+        AwsProfile profile = AwsProfile.load();
         // The client and the timer have no thread or socket before the first request, so a failure here leaks nothing.
-        this.http = new S3HttpClient(settings, proxies);
+        this.http = new S3HttpClient(settings, proxies, CaBundle.load(settings, environment, profile));
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "outrigger-s3-timer");
             thread.setDaemon(true);
             return thread;
         });
-        AwsProfile profile = AwsProfile.load();
         S3Endpoint endpoint = S3Endpoint.resolve(settings, environment, profile, http);
         FailedHostInterceptor failedHost = new FailedHostInterceptor(settings, proxies, profile);
-        this.credentials = CredentialSource.of(
-                settings,
-                environment,
-                profile,
-                http,
-                endpoint.region(),
-                configuration(profile, failedHost).build());
+        StsRoles.Access sts = new StsRoles.Access(
+                http, endpoint.region(), configuration(profile, failedHost).build());
+        this.credentials = new CredentialChain(environment, profile, sts).choose(settings);
         this.name = endpoint.url()
                 .map(url -> "the store at " + FailedHostInterceptor.nameOf(url))
                 .orElse("Amazon S3");

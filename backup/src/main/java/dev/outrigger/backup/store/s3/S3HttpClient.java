@@ -12,6 +12,7 @@ import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.TlsTrustManagersProvider;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 
@@ -29,6 +30,7 @@ final class S3HttpClient implements SdkHttpClient {
 
     private final S3Settings settings;
     private final Proxies proxies;
+    private final Optional<TlsTrustManagersProvider> trust;
 
     // Guarded by this.
     private final Map<Way, SdkHttpClient> clients = new HashMap<>();
@@ -36,9 +38,11 @@ final class S3HttpClient implements SdkHttpClient {
 
     private record Way(Optional<Proxies.Proxy> proxy, Duration silence) {}
 
-    S3HttpClient(S3Settings settings, Proxies proxies) {
+    /** @param trust empty for that of the JVM */
+    S3HttpClient(S3Settings settings, Proxies proxies, Optional<TlsTrustManagersProvider> trust) {
         this.settings = settings;
         this.proxies = proxies;
+        this.trust = trust;
     }
 
     @Override
@@ -73,8 +77,9 @@ final class S3HttpClient implements SdkHttpClient {
         way.proxy()
                 .filter(chosen -> !chosen.user().isEmpty())
                 .ifPresent(chosen -> proxy.username(chosen.user()).password(chosen.password()));
-        return Apache5HttpClient.builder()
-                .proxyConfiguration(proxy.build())
+        Apache5HttpClient.Builder client = Apache5HttpClient.builder();
+        trust.ifPresent(client::tlsTrustManagersProvider);
+        return client.proxyConfiguration(proxy.build())
                 .connectionTimeout(settings.connectTimeout())
                 .connectionAcquisitionTimeout(settings.requestTimeout())
                 .socketTimeout(way.silence())

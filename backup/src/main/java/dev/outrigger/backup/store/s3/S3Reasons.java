@@ -4,6 +4,7 @@ import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.text.IoCause;
+import java.security.InvalidAlgorithmParameterException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -24,6 +25,11 @@ public record S3Reasons(SdkException e, S3Operation operation, S3Location locati
     private static final String OTHER_SETTINGS = " and the other s3- settings";
     private static final String KMS_KEY = "the key in s3-kms-key, or the bucket's default key,";
     private static final String CREATE_OR_CORRECT = "Create it, or correct";
+
+    /** What to do about a certificate that is not accepted. */
+    static final String TRUST =
+            "It must name that host and must not have expired. If it is self-signed or from your own"
+                    + " authority, name a PEM file with it or the authority in AWS_CA_BUNDLE" + AND_RESTART;
 
     private static final Pattern EXPECTED_REGION = Pattern.compile("expecting '([a-z0-9-]{1,32})'");
     private static final Pattern KMS_ACTION = Pattern.compile("(kms:[A-Z][A-Za-z]{1,40})");
@@ -255,13 +261,16 @@ public record S3Reasons(SdkException e, S3Operation operation, S3Location locati
                 new Diagnosis(
                         what,
                         "Check s3-endpoint, that the store is running and not overloaded, and that no firewall drops the traffic.");
-            case UNTRUSTED ->
-                new Diagnosis(
-                        what,
-                        "It must name that host and must not have expired. If it is self-signed or"
-                                + " from your own authority, add it or the authority to the trust store of the JVM"
-                                + " (javax.net.ssl.trustStore)" + AND_RESTART);
-            case TLS -> new Diagnosis(what, "Check that the scheme and port in s3-endpoint are those of the store.");
+            case UNTRUSTED -> new Diagnosis(what, TRUST);
+            case TLS ->
+                // The JVM throws this if it has no authority at all, as when it reads a trust store without its
+                // password.
+                S3Errors.cause(e, InvalidAlgorithmParameterException.class).isPresent()
+                        ? new Diagnosis(
+                                failed + ": the trust store of the JVM has no authority that can be read.",
+                                "Set javax.net.ssl.trustStorePassword, or name a PEM file with the store's authority in AWS_CA_BUNDLE"
+                                        + AND_RESTART)
+                        : new Diagnosis(what, "Check that the scheme and port in s3-endpoint are those of the store.");
             case BROKEN ->
                 new Diagnosis(
                         what,

@@ -46,7 +46,8 @@ public record LinkedObject(boolean exists, boolean isAcknowledged) {
             }
         });
         try {
-            boolean isAcknowledged = commit(new DirectorySink(NAME, location, target, file, new HardLinks(true), RequestRepeater.NONE));
+            boolean isAcknowledged =
+                    commit(new DirectorySink(NAME, location, target, file, new HardLinks(true), RequestRepeater.NONE));
             return new LinkedObject(Files.exists(target), isAcknowledged);
         } finally {
             TestFiles.remove(directory);

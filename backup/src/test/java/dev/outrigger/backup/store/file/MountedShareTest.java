@@ -1,8 +1,5 @@
 package dev.outrigger.backup.store.file;
 
-import java.nio.file.attribute.FileTime;
-import java.nio.file.StandardCopyOption;
-import dev.outrigger.backup.store.StoredObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,10 +14,13 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;

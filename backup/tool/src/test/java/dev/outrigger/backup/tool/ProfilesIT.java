@@ -42,6 +42,12 @@ class ProfilesIT extends ToolTestBase {
             sso_start_url = https://login.test/start
             sso_region = eu-west-1
 
+            [profile console]
+            login_session = arn:aws:iam::111122223333:user/operator
+            region = eu-west-1
+            endpoint_url = %1$s
+            services = own
+
             [profile malformed]
             endpoint_url = localhost
 
@@ -117,6 +123,24 @@ class ProfilesIT extends ToolTestBase {
     @Test
     void withoutALoginTheErrorHasTheCommandForIt() throws Exception {
         show("role").failed(ExitCode.STORE, "aws sso login --profile session", "'role'");
+    }
+
+    @Test
+    void aProfileOfAwsLoginReadsWithTheKeysOfItsSession() throws Exception {
+        show("console").failed(ExitCode.STORE, "aws login --profile console");
+        byte[] session = "arn:aws:iam::111122223333:user/operator".getBytes(UTF_8);
+        String name =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(session));
+        Files.writeString(
+                Files.createDirectories(home.resolve(".aws/login/cache")).resolve(name + ".json"), """
+                {"accessToken": {"accessKeyId": "of-login", "secretAccessKey": "s", "sessionToken": "t",
+                                 "accountId": "111122223333", "expiresAt": "2100-01-01T00:00:00Z"},
+                 "clientId": "c", "refreshToken": "r", "dpopKey": "unused"}
+                """);
+
+        show("console").succeeded();
+
+        assertThat(bucket.authorizations).isNotEmpty().allMatch(header -> header.contains("=of-login/"));
     }
 
     @Test
