@@ -71,7 +71,7 @@ class BackupInUseTest {
         cleanUp();
     }
 
-    /** Returns the id. Only a scheduled backup passes a restore of its tables that waits for the store. */
+    /** Returns the id. Only a scheduled backup passes a restore of its tables that makes no progress. */
     private String backUpBySchedule() {
         int before = node.jobs("backup").size();
         node.advance(Duration.ofHours(1));

@@ -43,7 +43,7 @@ public enum JobPrecedence {
     /** What the other job is doing. */
     public enum Activity {
         WORKING,
-        /** It only waits for its store. */
+        /** It only waits for its store. For a backup, a restore is stalled whenever it has made no progress for a while. */
         STALLED,
         /** It waits until other jobs of its type free space on the disk. They never yield to it, or all would wait forever. */
         WAITS_FOR_SPACE,

@@ -133,7 +133,8 @@ public record BackupClaim(
         return !ruleOfBackup(plan).yieldsWhile(Activity.STALLED) && !mayBeChangedBy(plan);
     }
 
-    private boolean mayBeChangedBy(RestorePlan plan) {
+    /** Tells whether a restore may have replaced a table of the backup. */
+    boolean mayBeChangedBy(RestorePlan plan) {
         return shared(plan).anyMatch(table -> table.state() == TableState.STAGED || table.state() == TableState.LIVE);
     }
 

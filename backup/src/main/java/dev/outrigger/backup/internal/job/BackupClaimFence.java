@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.RestoreFence;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.store.StoreException;
@@ -24,7 +25,10 @@ final class BackupClaimFence implements RestoreFence {
     private final TaskJobControl control;
     private final TaskId job;
 
-    private Optional<RestorePlan> awaited = Optional.empty();
+    private Optional<Wait> wait = Optional.empty();
+
+    /** The restore for which the attempt has stopped, and the claim of the backup at that time. */
+    private record Wait(RestorePlan restore, BackupClaim claim) {}
 
     BackupClaimFence(JobServices services, TaskJobControl control) {
         this.order = services.order();
@@ -32,42 +36,45 @@ final class BackupClaimFence implements RestoreFence {
         this.queue = services.queue();
         this.control = control;
         this.job = control.task().id();
-        order.setPostponed(job, false);
     }
 
     @Override
-    public void beforeReading(IoCall<Boolean> hasEarlierWork) throws IOException {
+    public BackupRequest beforeReading(BackupRequest request, IoCall<Boolean> hasEarlierWork) throws IOException {
         if (control.isCanceled()) {
-            return; // It only cleans up.
+            return request; // It only cleans up.
         }
+        BackupRequest dated = request;
         try {
             order.update();
             Optional<BackupClaim> queued = claims.read(job).filter(claim -> claim.state() == State.QUEUED);
             if (queued.isPresent()) {
-                begin(queued.get(), hasEarlierWork);
+                dated = begin(queued.get(), hasEarlierWork);
             }
         } catch (IOException e) {
             throw StoreException.of("the plan store", e);
         }
         requireClaim();
         control.yieldIf(() -> order.isRevoked(job));
+        return dated;
     }
 
-    private void begin(BackupClaim queued, IoCall<Boolean> hasEarlierWork) throws IOException {
-        List<RestorePlan> ahead =
-                order.restores().stream().filter(queued::yieldsTo).toList();
-        for (RestorePlan plan : ahead) {
-            if (!queued.mayPass(plan) || !order.isStalled(plan)) {
-                awaited = Optional.of(plan);
-                throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
-            }
+    private BackupRequest begin(BackupClaim queued, IoCall<Boolean> hasEarlierWork) throws IOException {
+        List<RestorePlan> restores = order.restores();
+        wait = order.awaitedBy(queued, restores).map(restore -> new Wait(restore, queued));
+        if (wait.isPresent()) {
+            throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
         }
         if (control.task().fencingToken() > 1 && hasEarlierWork.run()) {
             // After the retry of an ended job, that work is older than the claim, and may span a restore.
             // The claim stays until the job has failed, so that a waiting restore leaves the tables alone.
             throw new JobStoppedException(JobStoppedException.Reason.RESTORING);
         }
-        claims.update(job, claim -> claim.passing(ahead).with(State.BEGUN));
+        // Stored before the claim changes, since no later attempt comes here after that.
+        BackupRequest dated = order.amend(job, stored -> stored.begunAt(queue.now()));
+        List<RestorePlan> passed = restores.stream().filter(queued::yieldsTo).toList();
+        claims.update(job, claim -> claim.passing(passed).with(State.BEGUN));
+        passed.forEach(plan -> control.log("does not wait for " + describe(plan) + ", which makes no progress"));
+        return dated;
     }
 
     @Override
@@ -93,9 +100,17 @@ final class BackupClaimFence implements RestoreFence {
         }
     }
 
+    /** Says when the wait ends by itself. */
+    String outlook() {
+        return wait.filter(now -> now.claim().mayPass(now.restore())).isPresent()
+                ? "It begins by itself after that restore, or when the restore has made no progress for "
+                        + RestoreProgress.MAX_STANDSTILL.toSeconds() + " seconds."
+                : "It begins by itself after that restore.";
+    }
+
     /** Says how an operator ends the wait. A cancellation does not take back a table to which the cluster has switched. */
     String wayOut() {
-        String late = awaited.filter(plan -> !plan.isLocal()).stream()
+        String late = wait.map(Wait::restore).filter(plan -> !plan.isLocal()).stream()
                 .flatMap(plan -> plan.tables().stream())
                 .flatMap(table -> table.pendingSwaps().stream())
                 .map(NodeAddress::value)
@@ -109,18 +124,21 @@ final class BackupClaimFence implements RestoreFence {
 
     /** Prepares the wait of an attempt that was stopped, and names the restore. Empty if the backup must be discarded instead. */
     Optional<String> postpone() {
-        return awaited.map(plan -> {
-            order.setPostponed(job, true);
-            Optional<TaskId> local =
-                    RestoreTask.jobs(queue, plan.restore()).stream().findFirst().map(Task::id);
-            local.ifPresent(restore ->
+        return wait.map(now -> {
+            RestorePlan plan = now.restore();
+            queue.resumeWhen(control.task(), () -> order.seemsFree(now.claim()));
+            localJob(plan).ifPresent(restore ->
                     JobWakeUp.after(queue, job, restore, other -> other.state().isFinal() && plan.isLocal()));
-            return local.map(restore -> "restore job " + restore)
-                    .orElse(
-                            plan.isLocal()
-                                    ? "a restore"
-                                    : "the restore whose job is on member "
-                                            + plan.coordinator().value());
+            return describe(plan);
         });
+    }
+
+    private Optional<TaskId> localJob(RestorePlan plan) {
+        return RestoreTask.jobs(queue, plan.restore()).stream().findFirst().map(Task::id);
+    }
+
+    private String describe(RestorePlan plan) {
+        return localJob(plan).map(restore -> "restore job " + restore)
+                .orElse(plan.isLocal() ? "a restore" : "the restore whose job is on member " + plan.coordinator().value());
     }
 }

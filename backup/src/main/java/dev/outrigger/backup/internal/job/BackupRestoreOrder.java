@@ -1,7 +1,11 @@
 package dev.outrigger.backup.internal.job;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskStoreException;
+import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
@@ -24,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +37,8 @@ import java.util.stream.Stream;
  *
  * <p>A backup writes its {@link BackupClaim}, and then reads the plans of restores. A restore writes its plan, and then reads the claims. So
  * at least one of them sees the other. A restore waits for a backup that an operator has requested before it, and revokes the claim of any
- * other that has begun. None of this needs the store of the backups.
+ * other that has begun. A scheduled backup passes a restore that makes no {@linkplain RestoreProgress progress}. None of this
+ * needs the store of the backups.
  *
  * <p>Safe for use by many threads. Holds no lock, since the plan store of a host may hang.
  */
@@ -43,13 +49,11 @@ public final class BackupRestoreOrder {
     private final TaskQueue queue;
     private final RestorePlans plans;
     private final BackupClaims claims;
+    private final RestoreProgress progress;
     private final Supplier<Optional<NodeAddress>> self;
 
     /** The jobs of this node whose claims are revoked, or will be when the plan store answers. */
     private final Set<TaskId> revoked = ConcurrentHashMap.newKeySet();
-
-    /** The backups of this node that wait for a restore. */
-    private final Set<TaskId> postponed = ConcurrentHashMap.newKeySet();
 
     /** The backups that an earlier version has begun without a claim. They continue after the upgrade. */
     private final Set<TaskId> inherited = ConcurrentHashMap.newKeySet();
@@ -62,11 +66,14 @@ public final class BackupRestoreOrder {
         this.queue = queue;
         this.plans = new RestorePlans(store);
         this.claims = new BackupClaims(store);
+        this.progress = new RestoreProgress(queue::nanoTime);
         this.self = self;
         unfinishedBackups()
                 .filter(job -> job.fencingToken() > 0
                         && BackupRequest.decode(job.payload()).requester() == Requester.UNKNOWN)
                 .forEach(job -> inherited.add(job.id()));
+        // What ends a pause early is not stored, so these jobs look for themselves.
+        unfinishedBackups().filter(BackupRestoreOrder::isBehindRestore).forEach(job -> queue.resume(job.id()));
     }
 
     /** Returns the backup jobs of this node that have not ended. */
@@ -134,8 +141,17 @@ public final class BackupRestoreOrder {
         } else if (claim.isOvertaken(restores)) {
             revokeOvertaken(claim);
             revoked.add(claim.job());
-        } else if (postponed.contains(claim.job()) && restores.stream().noneMatch(claim::yieldsTo)) {
-            queue.resume(claim.job());
+        } else if (claim.state() == State.QUEUED && holdingUp(claim, restores).isPresent()) {
+            noteBehindRestore(claim.job());
+        }
+    }
+
+    /** Covers a backup that makes no attempt during the restore, for example because it waits for its store or another backup. */
+    private void noteBehindRestore(TaskId job) {
+        try {
+            amend(job, BackupRequest::behindRestore);
+        } catch (TaskStoreException | UnknownTaskException | IllegalArgumentException e) { // No reason to stop a restore.
+            LOG.debug("The record of job {} does not say yet that it follows a restore", job, e);
         }
     }
 
@@ -199,12 +215,17 @@ public final class BackupRestoreOrder {
         claims.remove(job);
         firstSeen.remove(job);
         revoked.remove(job);
-        postponed.remove(job);
     }
 
     /** Returns the restores that may change a table without first reading the claims again. On a single node, only a job does that. */
     List<RestorePlan> restores() throws IOException {
-        return plans.list().plans().stream()
+        List<RestorePlan> found = unfinished(plans.list());
+        progress.observeAll(found);
+        return found;
+    }
+
+    private List<RestorePlan> unfinished(RestorePlans.Listing found) {
+        return found.plans().stream()
                 .filter(plan -> !plan.isDraft() && !(plan.isLocal() && hasEnded(plan)))
                 .toList();
     }
@@ -220,6 +241,9 @@ public final class BackupRestoreOrder {
      * @return the backup that the restore must wait for; empty if it may go on
      */
     public Optional<BackupClaim> admit(RestorePlan plan) throws IOException {
+        if (plan.isLocal()) { // A member has observed its listing, and a later one may be known by now.
+            progress.observe(plan);
+        }
         for (BackupClaim claim : claims.list()) {
             // The caller's plan may be older than the claim.
             if (claim.state() != State.REVOKED
@@ -228,7 +252,9 @@ public final class BackupRestoreOrder {
                 revokeOvertaken(claim);
             }
         }
-        return awaitedBy(plan);
+        Optional<BackupClaim> awaited = awaitedBy(plan);
+        progress.setHeldBack(plan.restore(), awaited.isPresent());
+        return awaited;
     }
 
     /** Returns the oldest backup that a restore waits for, or would wait for. Changes nothing. */
@@ -236,36 +262,76 @@ public final class BackupRestoreOrder {
         return claims.list().stream().filter(claim -> claim.holdsBack(plan)).findFirst();
     }
 
-    /**
-     * Tells whether a restore may be stuck: a member reports an obstacle, or it waits for a store, perhaps behind a backup. The backup of another
-     * member always counts, since this node cannot see whether that one waits for its store.
-     */
-    boolean isStalled(RestorePlan plan) throws IOException {
-        Optional<BackupClaim> awaited = awaitedBy(plan);
-        Optional<Task> backup = awaited.flatMap(claim -> queue.find(claim.job()));
-        return !plan.obstacles().isEmpty()
-                || awaited.filter(claim -> !isOwn(claim)).isPresent()
-                || Stream.concat(backup.stream(), RestoreTask.jobs(queue, plan.restore()).stream())
-                        .anyMatch(this::waitsForStore);
+    /** Returns a restore that keeps a backup from beginning now, and records the wait with its job. */
+    Optional<RestorePlan> awaitedBy(BackupClaim queued, List<RestorePlan> restores) throws IOException {
+        for (RestorePlan plan : restores) {
+            progress.setHeldBack(plan.restore(), awaitedBy(plan).isPresent());
+        }
+        Optional<RestorePlan> awaited = holdingUp(queued, restores);
+        if (awaited.isPresent()) {
+            amend(queued.job(), BackupRequest::behindRestore);
+        }
+        return awaited;
     }
 
-    private boolean waitsForStore(Task job) {
-        return job.state() == TaskState.PENDING
-                ? queue.lastErrorIsOutage(job) : queue.isStalled(job);
+    /** Tells whether a backup may begin, as far as this node has seen the restores. Does not block. */
+    boolean seemsFree(BackupClaim queued) {
+        return holdingUp(queued, progress.plans()).isEmpty();
+    }
+
+    private Optional<RestorePlan> holdingUp(BackupClaim queued, List<RestorePlan> restores) {
+        return restores.stream().filter(plan -> holdsUp(plan, queued)).findFirst();
+    }
+
+    private boolean holdsUp(RestorePlan plan, BackupClaim queued) {
+        boolean isStalled = progress.isStalled(plan.restore());
+        if (queued.yieldsTo(plan)) {
+            return !(isStalled && queued.mayPass(plan));
+        }
+        // The restore still records its outcome. A backup that began before that would not count as one after the restore.
+        return !isStalled && plan.isDone(any -> true) && queued.mayBeChangedBy(plan);
+    }
+
+    private static boolean isBehindRestore(Task backup) {
+        return BackupRequest.decode(backup.payload()).isBehindRestore();
+    }
+
+    /** Changes the request in the record of a backup job, and returns it as it is stored. */
+    BackupRequest amend(TaskId job, UnaryOperator<BackupRequest> change) {
+        Task amended = queue.amend(job, payload -> {
+            BackupRequest stored = BackupRequest.decode(payload);
+            BackupRequest changed = change.apply(stored);
+            return changed.equals(stored) ? payload : new String(changed.encode(), UTF_8);
+        });
+        return BackupRequest.decode(amended.payload());
+    }
+
+    /** Follows the progress of a cluster's restores. Called with each listing of the plans. */
+    public void observe(RestorePlans.Listing found) {
+        progress.observeAll(unfinished(found));
+    }
+
+    /** Follows the restore of a single node. Called before and after it replaces a table, so that a backup that has passed it stops in time. */
+    public void tableChanged(RestorePlan plan) {
+        progress.observe(plan);
+        if (unfinishedBackups().findAny().isPresent()) {
+            tryUpdate();
+        }
+    }
+
+    /** Records how many bytes the restore of a single node has done in all. Does not block. */
+    public void downloaded(RestoreId restore, long bytes) {
+        progress.downloaded(restore, bytes);
+    }
+
+    /** Called when the last attempt at the restore of a single node ends. */
+    public void restoreEnded(RestoreId restore) {
+        progress.forget(restore);
     }
 
     /** Tells whether this node knows that the claim of one of its jobs is revoked. Does not block. */
     boolean isRevoked(TaskId job) {
         return revoked.contains(job);
-    }
-
-    /** Records whether a backup waits for a restore, so that {@link #update} can end its pause. */
-    void setPostponed(TaskId job, boolean waits) {
-        if (waits) {
-            postponed.add(job);
-        } else {
-            postponed.remove(job);
-        }
     }
 
     /** Removes the claim when the last attempt of a backup ends. If it is revoked or a restore waits, {@link #update} removes it later. */

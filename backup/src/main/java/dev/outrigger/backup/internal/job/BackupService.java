@@ -68,8 +68,8 @@ public final class BackupService {
             }
             return unused(id, location, repository);
         });
-        byte[] request = request(unused, location, tables, rule, Requester.OPERATOR);
-        if (request.length > TaskRequest.MAX_PAYLOAD_BYTES) {
+        BackupRequest request = request(unused, location, tables, rule, Requester.OPERATOR);
+        if (request.behindRestore().encode().length > TaskRequest.MAX_PAYLOAD_BYTES) {
             throw new RejectedRequestException(
                     Reason.MALFORMED,
                     "The " + tables.size() + " names in table_names are too long for one job."
@@ -112,7 +112,7 @@ public final class BackupService {
                 stopped.rule());
     }
 
-    private byte[] request(
+    private BackupRequest request(
             BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule, Requester requester) {
         return new BackupRequest(
                         id,
@@ -121,12 +121,11 @@ public final class BackupService {
                         services.backup().newToken(),
                         services.backup().clock().instant(),
                         rule,
-                        requester)
-                .encode();
+                        requester);
     }
 
-    private Task enqueue(byte[] request) {
-        return services.queue().enqueue(TaskRequest.of(BackupTask.TYPE, new String(request, UTF_8)));
+    private Task enqueue(BackupRequest request) {
+        return services.queue().enqueue(TaskRequest.of(BackupTask.TYPE, new String(request.encode(), UTF_8)));
     }
 
     private void requireOutsideTables(Location location) throws IOException, RejectedRequestException {

@@ -98,7 +98,7 @@ public final class BackupTask extends JobAttempt {
                         .filter(table -> table.error().isEmpty())
                         .map(ManifestTable::name)
                         .toList());
-        services.metrics().backup().recordEnd(outcome.outcome(), request.requestedAt());
+        services.metrics().backup().recordEnd(outcome.outcome(), control.task().createdAt());
         services.metrics().recordResult(request.location(), result);
         JobServices.followUp(
                 request.location(),
@@ -154,8 +154,7 @@ public final class BackupTask extends JobAttempt {
             Optional<String> restore = turn.postpone();
             if (restore.isPresent() && control.mayWait()) {
                 throw TaskFailure.waiting(
-                        "The backup waits for " + restore.get() + ". It begins by itself after that restore. "
-                                + turn.wayOut(),
+                        "The backup waits for " + restore.get() + ". " + turn.outlook() + " " + turn.wayOut(),
                         e);
             }
             snapshots.close();
@@ -210,7 +209,7 @@ public final class BackupTask extends JobAttempt {
 
     private TaskFailure failed(String saved, String reason) {
         control.save(saved);
-        services.metrics().backup().recordEnd(JobOutcome.FAILED, request.requestedAt());
+        services.metrics().backup().recordEnd(JobOutcome.FAILED, control.task().createdAt());
         return TaskFailure.terminal(reason);
     }
 
@@ -218,7 +217,7 @@ public final class BackupTask extends JobAttempt {
     protected Optional<TaskResult> cleanUp(Throwable failure) {
         waiting.resume(control.task().id()).close();
         if (failure instanceof RejectedRequestException || !control.isCanceled()) {
-            services.metrics().backup().recordEnd(JobOutcome.FAILED, request.requestedAt());
+            services.metrics().backup().recordEnd(JobOutcome.FAILED, control.task().createdAt());
         }
         // A rejected attempt cannot use its location, and a stopped one has removed its files itself.
         if (!(failure instanceof RejectedRequestException || failure instanceof JobStoppedException)) {

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
@@ -26,8 +27,8 @@ final class LocalRestoreTask extends RestoreTask {
     private final SingleNodeRestore job;
 
     LocalRestoreTask(JobServices services, TaskContext task) {
-        super(services, new TaskJobControl(task, new Transfers(services)));
-        this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn);
+        super(services, new TaskJobControl(task, new Transfers(services, new RestoreId(task.task().payload()))));
+        this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn, services.order()::tableChanged);
         control.retryDuring(services.outages());
     }
 
@@ -74,10 +75,11 @@ final class LocalRestoreTask extends RestoreTask {
     @Override
     protected void ended() {
         services.restoreGate().release(restore);
+        services.order().restoreEnded(restore);
     }
 
-    /** Shows the transfers in the metrics and the probes. */
-    private record Transfers(JobServices services) implements TaskJobControl.Listener {
+    /** Shows the transfers in the metrics and the probes, and to backups that wait. */
+    private record Transfers(JobServices services, RestoreId restore) implements TaskJobControl.Listener {
 
         @Override
         public void transferred(long bytes) {
@@ -87,6 +89,7 @@ final class LocalRestoreTask extends RestoreTask {
         @Override
         public void progress(long doneBytes, long totalBytes) {
             services.restoreGate().progress(doneBytes, totalBytes);
+            services.order().downloaded(restore, doneBytes);
         }
     }
 }

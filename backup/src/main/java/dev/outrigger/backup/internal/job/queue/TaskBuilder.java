@@ -14,8 +14,8 @@ import java.util.Optional;
 final class TaskBuilder {
 
     final TaskId id;
-    final TaskRequest request;
     final Instant createdAt;
+    TaskRequest request;
     long version;
     TaskState state = TaskState.PENDING;
     int attempts;

@@ -15,14 +15,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -71,8 +75,12 @@ public final class TaskQueue implements AutoCloseable {
     private final int maxPending;
     private final Function<Task, Optional<String>> savedOnRetry;
     private final Duration closeTimeout;
+    private final Map<TaskId, PauseEnd> pauseEnds = new ConcurrentHashMap<>();
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Ends the pause that follows one attempt. */
+    private record PauseEnd(long fencingToken, BooleanSupplier condition) {}
 
     TaskQueue(TaskQueueBuilder settings) {
         this.index = new TaskIndex(
@@ -210,6 +218,11 @@ public final class TaskQueue implements AutoCloseable {
         return index.clock().instant();
     }
 
+    /** Returns the monotonic time by which this queue measures pauses. */
+    public long nanoTime() {
+        return index.dueTimes().nanoTime();
+    }
+
     /** Returns a view of all tasks as they are stored, the newest first. Takes no lock. */
     public Collection<Task> tasks() {
         return index.newestFirst();
@@ -290,6 +303,30 @@ public final class TaskQueue implements AutoCloseable {
         }
     }
 
+    /**
+     * Ends the pause after an attempt as soon as a condition holds. Called by that attempt, and is not stored.
+     *
+     * @param condition asked at each tick, so it must not block
+     */
+    public void resumeWhen(Task attempt, BooleanSupplier condition) {
+        pauseEnds.put(attempt.id(), new PauseEnd(attempt.fencingToken(), condition));
+    }
+
+    /**
+     * Changes the payload of a task that has not ended. Unlike a saved text, the change survives a retry. A running attempt keeps its payload.
+     *
+     * @return the task after this call
+     * @throws UnknownTaskException if the task does not exist
+     * @throws TaskStoreException if the change could not be stored
+     */
+    public Task amend(TaskId id, UnaryOperator<String> change) {
+        Instant now = index.clock().instant();
+        return index.update(id, current -> Optional.of(change.apply(current.payload()))
+                        .filter(payload -> !current.state().isFinal() && !payload.equals(current.payload()))
+                        .map(payload -> TaskTransitions.amended(current, payload, now)))
+                .orElseGet(() -> current(id));
+    }
+
     /** Makes a waiting task due when the wall clock shows its time, although that clock may have been set since the task was stored. */
     public void followWallClock(TaskId id) {
         if (index.find(id).filter(index.dueTimes()::followWallClock).isPresent()) {
@@ -352,11 +389,22 @@ public final class TaskQueue implements AutoCloseable {
      * @return the time until the next tick, unless an event makes one necessary earlier
      */
     Duration tick() {
+        pauseEnds.forEach(this::endPauseIfDue);
         workers.tick(index.clock().instant());
-        Duration longest = workers.isIdle() ? IDLE_INTERVAL : RUNNING_INTERVAL;
+        Duration longest = workers.isIdle() && pauseEnds.isEmpty() ? IDLE_INTERVAL : RUNNING_INTERVAL;
         return workers.untilNextStart()
                 .filter(wait -> wait.compareTo(longest) < 0)
                 .orElse(longest);
+    }
+
+    private void endPauseIfDue(TaskId id, PauseEnd end) {
+        Optional<Task> task = index.find(id)
+                .filter(found -> found.fencingToken() == end.fencingToken() && !found.state().isFinal());
+        if (task.isEmpty()) {
+            pauseEnds.remove(id, end);
+        } else if (task.get().state() == TaskState.PENDING && end.condition().getAsBoolean()) {
+            index.dueTimes().makeDue(id);
+        }
     }
 
     /**

@@ -54,6 +54,13 @@ final class TaskTransitions {
         return next.buildNext(now);
     }
 
+    static Task amended(Task task, String payload, Instant now) {
+        TaskBuilder next = TaskBuilder.of(task);
+        TaskRequest old = task.request();
+        next.request = new TaskRequest(old.type(), payload, old.priority(), old.maxAttempts(), old.due());
+        return next.buildNext(now);
+    }
+
     static Task completed(Task task, TaskResult result, Instant now) {
         TaskBuilder next = ended(task, TaskState.COMPLETED, now);
         next.result = result;

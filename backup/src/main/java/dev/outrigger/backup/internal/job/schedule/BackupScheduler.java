@@ -258,11 +258,17 @@ public class BackupScheduler implements TaskHandler {
 
     private void submitBackup(TaskContext context, Location location) {
         BackupId id = backupId(context);
-        if (isActive(BackupTask.TYPE, task -> isOfAllTables(task, location))) {
+        if (isActive(BackupTask.TYPE, task -> isOfAllTables(task, location) && !isStuckWithRestore(task))) {
             LOG.info("Skipped a scheduled backup at {}: another is pending or running", location);
             return;
         }
         backups.submitScheduled(id, location, policies.rule(location));
+    }
+
+    /** An operator's backup passes no stalled restore, so it cannot stand in for a scheduled one. */
+    private static boolean isStuckWithRestore(Task backup) {
+        BackupRequest request = BackupRequest.decode(backup.payload());
+        return request.isBehindRestore() && request.requester() != BackupRequest.Requester.SCHEDULE;
     }
 
     /** Returns the same id in each attempt, so that no backup is submitted twice. */

@@ -61,7 +61,6 @@ public final class BackupAttempt {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final BackupContext context;
-    private final BackupRequest request;
     private final BackupRepository repository;
     private final StoreCapabilities capabilities;
     private final String jobId;
@@ -69,6 +68,9 @@ public final class BackupAttempt {
     private final BackupCommit backupCommit;
     private final TableWriter writer;
     private final String attemptId;
+
+    /** The fence may change its date. */
+    private BackupRequest request;
 
     /** Set when the attempt begins. */
     private CrossAttemptState snapshots = new CrossAttemptState();
@@ -142,7 +144,7 @@ public final class BackupAttempt {
         snapshots = kept;
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
-            fence.beforeReading(() -> ownLock().isPresent());
+            request = fence.beforeReading(request, () -> ownLock().isPresent());
             List<WriterIndexEntry> index = admit();
             BackupLock lock = acquireLock(WriterIndex.next(index));
             existing = existing(); // Committed and unlocked between the first read and the lock.

@@ -18,8 +18,9 @@ import java.util.Optional;
  *
  * @param tables in the requested order; empty for all tables
  * @param token by which the writer recognizes its own lock and manifest
- * @param requestedAt when the backup was requested
+ * @param requestedAt the date of the backup: when it was requested, or when it began after a restore had held it up
  * @param rule that may delete the backup; empty if only an operator may
+ * @param isBehindRestore whether a restore has held the backup up, and it has not begun since. Earlier versions ignore it
  */
 public record BackupRequest(
         BackupId id,
@@ -28,7 +29,8 @@ public record BackupRequest(
         String token,
         Instant requestedAt,
         Optional<RuleName> rule,
-        Requester requester) {
+        Requester requester,
+        boolean isBehindRestore) {
 
     /** Who has asked for the backup. */
     public enum Requester {
@@ -38,15 +40,38 @@ public record BackupRequest(
         UNKNOWN
     }
 
+    /** Creates a new request. */
+    public BackupRequest(BackupId id, Location location, List<TableName> tables, String token, Instant requestedAt, Optional<RuleName> rule, Requester requester) {
+        this(id, location, tables, token, requestedAt, rule, requester, false);
+    }
+
+    public BackupRequest behindRestore() {
+        return new BackupRequest(id, location, tables, token, requestedAt, rule, requester, true);
+    }
+
+    /** Returns the request of a backup that begins now. If a restore has held it up, the old date would promise data from before that restore. */
+    public BackupRequest begunAt(Instant now) {
+        return isBehindRestore
+                ? new BackupRequest(id, location, tables, token, now.isAfter(requestedAt) ? now : requestedAt, rule, requester)
+                : this;
+    }
+
     /** Encodes the request for the job's record. */
     public byte[] encode() {
-        return JsonWriter.object(json -> json.field("backup_id", id.value())
+        return JsonWriter.object(json -> {
+            json.field("backup_id", id.value())
                 .field("location", location.toString())
                 .strings("table_names", tables.stream().map(TableName::value).toList())
                 .field("token", token)
-                .field("ordered_at", requestedAt)
-                .field("scheduled", requester == Requester.SCHEDULE)
-                .field("rule", rule.map(RuleName::value).orElse(null)));
+                .field("ordered_at", requestedAt);
+            if (requester != Requester.UNKNOWN) {
+                json.field("scheduled", requester == Requester.SCHEDULE);
+            }
+            json.field("rule", rule.map(RuleName::value).orElse(null));
+            if (isBehindRestore) {
+                json.field("behind_restore", true);
+            }
+        });
     }
 
     /**
@@ -67,6 +92,7 @@ public record BackupRequest(
                 json.optionalString("rule").map(RuleName::new),
                 json.optionalBoolean("scheduled")
                         .map(scheduled -> scheduled ? Requester.SCHEDULE : Requester.OPERATOR)
-                        .orElse(Requester.UNKNOWN));
+                        .orElse(Requester.UNKNOWN),
+ json.optionalBoolean("behind_restore").orElse(false));
     }
 }

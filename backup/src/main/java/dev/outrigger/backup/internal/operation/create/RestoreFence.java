@@ -12,8 +12,15 @@ public interface RestoreFence {
     /** A fence that never stops an attempt, for tables that are never restored. */
     RestoreFence NONE = new RestoreFence() {};
 
-    /** Called before the attempt takes its lock and reads a table. The call asks the store whether an earlier attempt has left work to continue. */
-    default void beforeReading(IoCall<Boolean> hasEarlierWork) throws IOException {}
+    /**
+     * Called before the attempt takes its lock and reads a table.
+     *
+     * @param hasEarlierWork asks the store whether an earlier attempt has left work to continue
+     * @return the request, with a later date if a restore has held the backup up
+     */
+    default BackupRequest beforeReading(BackupRequest request, IoCall<Boolean> hasEarlierWork) throws IOException {
+        return request;
+    }
 
     /** Called when all tables are read. A later restore cannot change the backup. */
     default void beforeCommit() throws IOException {}

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -319,14 +320,17 @@ public final class MemberRestore {
     /**
      * Puts a table in place on a single node, and then records it as live. Unlike in a cluster, the host may still refuse it. Does nothing unless all
      * shards are staged.
+     *
+     * @param beforeCommit receives the plan that lists the table as staged
      */
-    void commitAlone(Staging key, JobControl control) throws IOException {
+    void commitAlone(Staging key, JobControl control, Consumer<RestorePlan> beforeCommit) throws IOException {
         Optional<RestorePlan> plan = plans.update(
                 key.restore(),
                 current -> current.with(
                         key.table(), next -> next.isStagedBy(self) ? next.withState(TableState.STAGED) : next));
         Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
         if (table.isPresent() && table.get().state() == TableState.STAGED) {
+            beforeCommit.accept(plan.orElseThrow());
             if (!wasCommitted(plan.orElseThrow(), table.get())) {
                 String what = "The application could not close table " + key.table()
                         + ", or put its restored files in place and open them";

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
  * @param isDraft whether members must not run it yet, because conflicts with other restores are still being checked
  * @param tables in the requested order
  * @param obstacles why members cannot do their part at the moment, for people. Members of earlier versions ignore and drop them
+ * @param heartbeats grows while members download, so that the others see progress within a large shard. Earlier versions ignore and drop it
  */
 public record RestorePlan(
         RestoreId restore,
@@ -41,7 +42,8 @@ public record RestorePlan(
         NodeAddress coordinator,
         boolean isDraft,
         List<PlannedTable> tables,
-        Map<NodeAddress, String> obstacles) {
+        Map<NodeAddress, String> obstacles,
+        long heartbeats) {
 
     /** The prefix of documents in the plan store that are not plans. The schedule of a cluster and the claims of backups have it. */
     public static final String SCHEDULE_PREFIX = "clock-";
@@ -61,6 +63,12 @@ public record RestorePlan(
     public RestorePlan {
         tables = List.copyOf(tables);
         obstacles = Map.copyOf(obstacles);
+    }
+
+    /** Creates a plan for which no member has downloaded anything. */
+    public RestorePlan(RestoreId restore, BackupId backup, String location, String token, RestoreMode mode, NodeAddress coordinator,
+            boolean isDraft, List<PlannedTable> tables, Map<NodeAddress, String> obstacles) {
+        this(restore, backup, location, token, mode, coordinator, isDraft, tables, obstacles, 0);
     }
 
     /** Tells whether a document in the plan store is the plan of a restore. */
@@ -90,7 +98,7 @@ public record RestorePlan(
 
     /** Returns a copy with another coordinator. */
     public RestorePlan coordinatedBy(NodeAddress member) {
-        return new RestorePlan(restore, backup, location, token, mode, member, isDraft, tables, obstacles);
+        return new RestorePlan(restore, backup, location, token, mode, member, isDraft, tables, obstacles, heartbeats);
     }
 
     /** Returns why a member cannot do its part at the moment; empty if it has reported nothing. */
@@ -102,7 +110,12 @@ public record RestorePlan(
     public RestorePlan withObstacle(NodeAddress member, Optional<String> obstacle) {
         Map<NodeAddress, String> changed = new TreeMap<>(obstacles);
         obstacle.ifPresentOrElse(reason -> changed.put(member, reason), () -> changed.remove(member));
-        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, tables, changed);
+        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, tables, changed, heartbeats);
+    }
+
+    /** Returns a copy that shows that a member has downloaded more. */
+    public RestorePlan withHeartbeat() {
+        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, tables, obstacles, heartbeats + 1);
     }
 
     /** Returns a copy in which one table is changed. */
@@ -116,7 +129,7 @@ public record RestorePlan(
 
     private RestorePlan withTables(UnaryOperator<PlannedTable> step) {
         List<PlannedTable> changed = tables.stream().map(step).toList();
-        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, changed, obstacles);
+        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, changed, obstacles, heartbeats);
     }
 
     /** Returns a copy in which all tables that are not settled have failed. */
@@ -169,6 +182,9 @@ public record RestorePlan(
                     .objects("tables", tables, RestorePlan::write);
             if (mode == RestoreMode.SKIP_IF_EXISTS) {
                 json.field("skips_existing", true);
+            }
+            if (heartbeats > 0) {
+                json.field("heartbeats", heartbeats);
             }
             if (!obstacles.isEmpty()) {
                 json.field("format_version", FORMAT_VERSION);
@@ -231,7 +247,8 @@ public record RestorePlan(
                 json.optionalObjects("obstacles").orElse(List.of()).stream()
                         .collect(Collectors.toMap(
                                 obstacle -> new NodeAddress(obstacle.string("address")),
-                                obstacle -> obstacle.string("reason"))));
+                                obstacle -> obstacle.string("reason"))),
+ json.optionalLong("heartbeats").orElse(0));
     }
 
     private static RestoreMode mode(JsonObject json) {

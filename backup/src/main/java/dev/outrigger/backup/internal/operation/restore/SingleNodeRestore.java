@@ -36,18 +36,24 @@ public final class SingleNodeRestore {
     private final MemberRestore member;
     private final RestoreId restore;
     private final Consumer<String> warnings;
+    private final Consumer<RestorePlan> tableChanges;
 
     /** Creates a restore whose plan is already stored, and ignores its warnings. */
     public SingleNodeRestore(RestoreContext context, RestoreId restore, BackupRepository.Opener repositories) {
-        this(context, restore, repositories, warning -> {});
+        this(context, restore, repositories, warning -> {}, plan -> {});
     }
 
-    /** @param warnings receives what the result should say; a later attempt may repeat it */
+    /**
+     * @param warnings receives what the result should say; a later attempt may repeat it
+     * @param tableChanges receives the plan before a table is put in place, and when a table is settled
+     */
     public SingleNodeRestore(
             RestoreContext context,
             RestoreId restore,
             BackupRepository.Opener repositories,
-            Consumer<String> warnings) {
+            Consumer<String> warnings,
+            Consumer<RestorePlan> tableChanges) {
+        this.tableChanges = tableChanges;
         this.warnings = warnings;
         this.context = context;
         this.restore = restore;
@@ -121,9 +127,11 @@ public final class SingleNodeRestore {
             member.stage(key, table.shards(), control);
         }
         if (!table.state().isSettled()) {
-            member.commitAlone(key, control);
+            member.commitAlone(key, control, tableChanges);
         }
-        PlannedTable settled = plan().table(key.table()).orElseThrow();
+        RestorePlan plan = plan();
+        tableChanges.accept(plan);
+        PlannedTable settled = plan.table(key.table()).orElseThrow();
         switch (settled.state()) {
             case LIVE -> {
                 control.log("table " + key.table() + " is restored");

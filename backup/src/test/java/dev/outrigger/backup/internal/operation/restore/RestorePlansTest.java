@@ -95,6 +95,18 @@ class RestorePlansTest {
     }
 
     @Test
+    void heartbeatsAreAnOptionalFieldOfVersion1() {
+        String sample = """
+                {"restore_id":"r1","backup_id":"b1","location":"file:///backups","token":"t","replaces":true,\
+                "coordinator":"n1","draft":false,"tables":[],"heartbeats":1}""";
+        RestorePlan earlier =
+                RestorePlan.decode(sample.replace(",\"heartbeats\":1", "").getBytes(UTF_8));
+
+        assertThat(RestorePlan.decode(sample.getBytes(UTF_8))).isEqualTo(earlier.withHeartbeat());
+        assertThat(new String(earlier.withHeartbeat().encode(), UTF_8).strip()).isEqualTo(sample);
+    }
+
+    @Test
     void aPlanWithObstaclesHasVersion2AndALaterVersionIsRefused() {
         String sample = """
                 {"restore_id":"r1","backup_id":"b1","location":"file:///backups","token":"t","replaces":true,\

@@ -135,6 +135,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     @Override
     public void maintainClaims(RestorePlans.Listing found) throws IOException {
         heldBack.retainAll(found.plans().stream().map(RestorePlan::restore).toList());
+        services.order().observe(found);
         leases.maintain(found);
     }
 

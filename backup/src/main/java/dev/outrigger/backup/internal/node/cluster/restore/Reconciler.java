@@ -179,6 +179,9 @@ public final class Reconciler {
                 boolean isCanceled = isOwn(plan) && node.isCanceled(plan.restore());
                 advance(isCanceled ? plans.cancel(plan.restore()).orElse(plan) : plan);
                 reportObstacle(plan);
+                if (workers.takeHeartbeat(plan.restore())) {
+                    plans.update(plan.restore(), RestorePlan::withHeartbeat);
+                }
             }
             node.setMissingTables(missingTables(found));
             cleanUp(found);

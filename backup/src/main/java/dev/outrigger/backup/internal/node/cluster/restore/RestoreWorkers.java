@@ -35,6 +35,9 @@ import java.util.function.Predicate;
  */
 final class RestoreWorkers {
 
+    /** The least time between two heartbeats of a member. Well below the time after which a restore counts as stalled. */
+    static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
+
     private static final Log LOG = Log.of("outrigger.backup");
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
     private static final int MAX_OBSTACLE_CHARS = 900;
@@ -55,6 +58,12 @@ final class RestoreWorkers {
     private final Map<Staging, Work> busy = new HashMap<>(); // guarded by this
     private final Map<Staging, Backoff> backoffs = new HashMap<>(); // guarded by this
     private final Set<Finished> finished = new HashSet<>(); // guarded by this
+
+    /** The fewest bytes that each table has lacked. A download that fails and begins again makes no progress until it gets further. */
+    private final Map<Staging, Long> leastMissing = new HashMap<>(); // guarded by this
+
+    private final Map<RestoreId, Long> heartbeatAt = new HashMap<>(); // guarded by this
+    private final Set<RestoreId> dueHeartbeats = new HashSet<>(); // guarded by this
 
     /** The last failure of each restore that has made no progress since. */
     private final Map<RestoreId, String> obstacles = new ConcurrentHashMap<>();
@@ -158,6 +167,22 @@ final class RestoreWorkers {
         return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.of(SILENT) : Optional.empty());
     }
 
+    /** Tells whether the download for a restore has got further, and the other members should learn of that now. */
+    synchronized boolean takeHeartbeat(RestoreId restore) {
+        return dueHeartbeats.remove(restore);
+    }
+
+    private synchronized void recordDownload(Staging key, long missingBytes) {
+        if (missingBytes < leastMissing.getOrDefault(key, Long.MAX_VALUE)) {
+            leastMissing.put(key, missingBytes);
+            long now = nanoTime.getAsLong();
+            if (now - heartbeatAt.computeIfAbsent(key.restore(), first -> now) >= HEARTBEAT_INTERVAL.toNanos()) {
+                heartbeatAt.put(key.restore(), now);
+                dueHeartbeats.add(key.restore());
+            }
+        }
+    }
+
     /** Stops staging for tables that are not wanted any more. */
     synchronized void stopUnless(Predicate<Staging> wanted) {
         busy.values().stream()
@@ -180,6 +205,9 @@ final class RestoreWorkers {
         finished.removeIf(done -> !restores.contains(done.key().restore()));
         backoffs.keySet().removeIf(key -> !restores.contains(key.restore()));
         obstacles.keySet().retainAll(restores);
+        leastMissing.keySet().removeIf(key -> !restores.contains(key.restore()));
+        heartbeatAt.keySet().retainAll(restores);
+        dueHeartbeats.retainAll(restores);
     }
 
     private synchronized void end(Work work, boolean done) {
@@ -261,7 +289,9 @@ final class RestoreWorkers {
                 obstacles.remove(key.restore());
             }
             listener.transferred(bytes);
-            listener.progress(doneBytes.addAndGet(bytes), downloadBytes);
+            long done = doneBytes.addAndGet(bytes);
+            listener.progress(done, downloadBytes);
+            recordDownload(key, downloadBytes - done);
         }
 
         @Override

@@ -7,7 +7,10 @@ import dev.outrigger.backup.internal.node.cluster.restore.RestoreWorkers.Kind;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.testing.ManualClock;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -31,5 +34,25 @@ class RestoreWorkersTest {
         assertThat(workers.hasFinished(key, Kind.STAGE)).isFalse();
         workers.start(key, Kind.STAGE, control -> {});
         assertThat(workers.hasFinished(key, Kind.STAGE)).isTrue();
+    }
+
+    @Test
+    void aDownloadThatBeginsAgainGivesAHeartbeatOnlyWhenItGetsFurther() {
+        ManualClock clock = new ManualClock();
+        RestoreWorkers workers =
+                new RestoreWorkers(Runnable::run, Runnable::run, clock, clock, bytes -> {}, JobControl::retries);
+        Staging key = new Staging(new RestoreId("r1"), new TableName("orders"));
+        List<Boolean> heartbeats = new ArrayList<>();
+
+        for (long bytes : List.of(5L, 5L, 6L)) {
+            workers.start(key, Kind.STAGE, control -> {
+                control.remaining(10, 1);
+                control.transferred(bytes);
+            });
+            heartbeats.add(workers.takeHeartbeat(key.restore()));
+            clock.advance(RestoreWorkers.HEARTBEAT_INTERVAL);
+        }
+
+        assertThat(heartbeats).containsExactly(false, false, true);
     }
 }
