@@ -41,7 +41,10 @@ class BackupBehindRestoreTest {
     @BeforeEach
     void backUpAndWrite(@TempDir Path directory) throws IOException {
         BackupPolicy policy = BackupPolicy.at(TwoLocations.UP).backupEvery(INTERVAL, Duration.ZERO);
-        node = new TestNode(directory, builder -> builder.policy(policy).parallelShards(1).throttle(throttle)).start();
+        node = new TestNode(
+                        directory,
+                        builder -> builder.policy(policy).parallelShards(1).throttle(throttle))
+                .start();
         node.backUp("yesterday");
         node.tables.put("orders", Map.of("0/data/a", "orders today"));
         node.advance(INTERVAL.minus(SECOND));
@@ -98,7 +101,9 @@ class BackupBehindRestoreTest {
 
     private JsonObject awaitPause(String job, int waits) {
         return await().until(
-                () -> node.job(job), now -> now.longValue("waits") >= waits && now.string("state").equals("pending"));
+                        () -> node.job(job),
+                        now -> now.longValue("waits") >= waits
+                                && now.string("state").equals("pending"));
     }
 
     private StoredBackup resultOf(String job) {
@@ -111,7 +116,9 @@ class BackupBehindRestoreTest {
     }
 
     private List<String> rowsOf(String job) throws Exception {
-        return resultOf(job).contents().values().stream().flatMap(files -> files.values().stream()).toList();
+        return resultOf(job).contents().values().stream()
+                .flatMap(files -> files.values().stream())
+                .toList();
     }
 
     @ParameterizedTest
@@ -188,7 +195,10 @@ class BackupBehindRestoreTest {
             @Override
             public void before(String step) throws IOException {
                 if (step.equals("commit")) {
-                    byte[] claim = node.plans.read(new RestoreId("clock-backup-" + backup)).orElseThrow().content();
+                    byte[] claim = node.plans
+                            .read(new RestoreId("clock-backup-" + backup))
+                            .orElseThrow()
+                            .content();
                     wasRevoked.set(new String(claim, StandardCharsets.UTF_8).contains("revoked"));
                 }
             }
@@ -245,7 +255,9 @@ class BackupBehindRestoreTest {
     @Test
     void aBackupThatIsRetriedAfterTheRestoreIsDatedAfterIt() throws Exception {
         node.close();
-        node.install(new TestSidecar(), builder -> builder.throttle(throttle).maxWait(SECOND)).sidecar.start();
+        node.install(new TestSidecar(), builder -> builder.throttle(throttle).maxWait(SECOND))
+                .sidecar
+                .start();
         String restore = heldRestore("yesterday");
         String backup = requestBackup("");
         assertThat(node.await(backup, "failed").string("last_error")).contains("maxWait");

@@ -80,7 +80,10 @@ class ClusterBackupBehindRestoreTest {
                 }
             }
         });
-        restart(n1, builder -> builder.plans(plans).policy(BackupPolicy.at(TEST_LOCATION).backupEvery(INTERVAL, Duration.ZERO)));
+        restart(
+                n1,
+                builder -> builder.plans(plans)
+                        .policy(BackupPolicy.at(TEST_LOCATION).backupEvery(INTERVAL, Duration.ZERO)));
     }
 
     private void advance(Duration time) {
@@ -119,7 +122,10 @@ class ClusterBackupBehindRestoreTest {
     }
 
     private void awaitPause(String job, int waits) {
-        await().until(() -> n1.job(job), now -> now.longValue("waits") >= waits && now.string("state").equals("pending"));
+        await().until(
+                        () -> n1.job(job),
+                        now -> now.longValue("waits") >= waits
+                                && now.string("state").equals("pending"));
     }
 
     private StoredBackup resultOf(String job) {

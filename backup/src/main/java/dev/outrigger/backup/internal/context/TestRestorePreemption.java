@@ -114,7 +114,9 @@ public final class TestRestorePreemption {
     synchronized void awaitTestRestores() throws InterruptedException {
         long end = System.nanoTime() + MAX_WAIT_NANOS;
         long left = MAX_WAIT_NANOS;
-        while (!restores.isEmpty() && yieldsToTestRestores(JobPrecedence.RESTORE_WITHOUT_SPACE_TO_TEST_RESTORE, testRestores) && left > 0) {
+        while (!restores.isEmpty()
+                && yieldsToTestRestores(JobPrecedence.RESTORE_WITHOUT_SPACE_TO_TEST_RESTORE, testRestores)
+                && left > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
             left = end - System.nanoTime();
         }

@@ -113,7 +113,8 @@ public record BackupClaim(
 
     /** Tells whether the backup must not read its tables while a restore works. */
     boolean yieldsTo(RestorePlan plan) {
-        return ruleOfBackup(plan).yieldsWhile(Activity.WORKING) && shared(plan).anyMatch(table -> !table.isDone(any -> true));
+        return ruleOfBackup(plan).yieldsWhile(Activity.WORKING)
+                && shared(plan).anyMatch(table -> !table.isDone(any -> true));
     }
 
     /** Tells whether a restore invalidates the backup. Even a restore that should have waited can do so, if an earlier version runs it. */

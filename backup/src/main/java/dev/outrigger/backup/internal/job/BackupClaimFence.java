@@ -127,8 +127,9 @@ final class BackupClaimFence implements RestoreFence {
         return wait.map(now -> {
             RestorePlan plan = now.restore();
             queue.resumeWhen(control.task(), () -> order.seemsFree(now.claim()));
-            localJob(plan).ifPresent(restore ->
-                    JobWakeUp.after(queue, job, restore, other -> other.state().isFinal() && plan.isLocal()));
+            localJob(plan)
+                    .ifPresent(restore -> JobWakeUp.after(
+                            queue, job, restore, other -> other.state().isFinal() && plan.isLocal()));
             return describe(plan);
         });
     }
@@ -138,7 +139,12 @@ final class BackupClaimFence implements RestoreFence {
     }
 
     private String describe(RestorePlan plan) {
-        return localJob(plan).map(restore -> "restore job " + restore)
-                .orElse(plan.isLocal() ? "a restore" : "the restore whose job is on member " + plan.coordinator().value());
+        return localJob(plan)
+                .map(restore -> "restore job " + restore)
+                .orElse(
+                        plan.isLocal()
+                                ? "a restore"
+                                : "the restore whose job is on member "
+                                        + plan.coordinator().value());
     }
 }

@@ -150,7 +150,9 @@ public final class BackupRestoreOrder {
     private void noteBehindRestore(TaskId job) {
         try {
             amend(job, BackupRequest::behindRestore);
-        } catch (TaskStoreException | UnknownTaskException | IllegalArgumentException e) { // No reason to stop a restore.
+        } catch (TaskStoreException
+                | UnknownTaskException
+                | IllegalArgumentException e) { // No reason to stop a restore.
             LOG.debug("The record of job {} does not say yet that it follows a restore", job, e);
         }
     }
@@ -288,7 +290,8 @@ public final class BackupRestoreOrder {
         if (queued.yieldsTo(plan)) {
             return !(isStalled && queued.mayPass(plan));
         }
-        // The restore still records its outcome. A backup that began before that would not count as one after the restore.
+        // The restore still records its outcome. A backup that began before that would not count as one after the
+        // restore.
         return !isStalled && plan.isDone(any -> true) && queued.mayBeChangedBy(plan);
     }
 

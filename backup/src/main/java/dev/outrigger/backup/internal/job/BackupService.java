@@ -115,13 +115,13 @@ public final class BackupService {
     private BackupRequest request(
             BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule, Requester requester) {
         return new BackupRequest(
-                        id,
-                        location,
-                        tables,
-                        services.backup().newToken(),
-                        services.backup().clock().instant(),
-                        rule,
-                        requester);
+                id,
+                location,
+                tables,
+                services.backup().newToken(),
+                services.backup().clock().instant(),
+                rule,
+                requester);
     }
 
     private Task enqueue(BackupRequest request) {

@@ -154,8 +154,7 @@ public final class BackupTask extends JobAttempt {
             Optional<String> restore = turn.postpone();
             if (restore.isPresent() && control.mayWait()) {
                 throw TaskFailure.waiting(
-                        "The backup waits for " + restore.get() + ". " + turn.outlook() + " " + turn.wayOut(),
-                        e);
+                        "The backup waits for " + restore.get() + ". " + turn.outlook() + " " + turn.wayOut(), e);
             }
             snapshots.close();
             attempt.abort();
@@ -217,7 +216,9 @@ public final class BackupTask extends JobAttempt {
     protected Optional<TaskResult> cleanUp(Throwable failure) {
         waiting.resume(control.task().id()).close();
         if (failure instanceof RejectedRequestException || !control.isCanceled()) {
-            services.metrics().backup().recordEnd(JobOutcome.FAILED, control.task().createdAt());
+            services.metrics()
+                    .backup()
+                    .recordEnd(JobOutcome.FAILED, control.task().createdAt());
         }
         // A rejected attempt cannot use its location, and a stopped one has removed its files itself.
         if (!(failure instanceof RejectedRequestException || failure instanceof JobStoppedException)) {

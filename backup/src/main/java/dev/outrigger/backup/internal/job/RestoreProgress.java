@@ -36,7 +36,8 @@ final class RestoreProgress {
     /** Records a plan. To see it for the first time counts as progress. */
     synchronized void observe(RestorePlan plan) {
         Position position = positions.computeIfAbsent(plan.restore(), any -> new Position(plan));
-        long steps = plan.tables().stream().mapToLong(table -> steps(plan, table)).sum();
+        long steps =
+                plan.tables().stream().mapToLong(table -> steps(plan, table)).sum();
         // An earlier version drops the heartbeats, so they may decrease.
         position.advanceIf(steps > position.steps || plan.heartbeats() != position.plan.heartbeats());
         position.steps = Math.max(steps, position.steps);

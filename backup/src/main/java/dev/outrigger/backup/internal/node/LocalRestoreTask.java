@@ -27,8 +27,12 @@ final class LocalRestoreTask extends RestoreTask {
     private final SingleNodeRestore job;
 
     LocalRestoreTask(JobServices services, TaskContext task) {
-        super(services, new TaskJobControl(task, new Transfers(services, new RestoreId(task.task().payload()))));
-        this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn, services.order()::tableChanged);
+        super(
+                services,
+                new TaskJobControl(
+                        task, new Transfers(services, new RestoreId(task.task().payload()))));
+        this.job = new SingleNodeRestore(
+                services.restore(), restore, services.repositories(), this::warn, services.order()::tableChanged);
         control.retryDuring(services.outages());
     }
 

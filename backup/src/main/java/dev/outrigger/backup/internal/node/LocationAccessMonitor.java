@@ -76,11 +76,7 @@ final class LocationAccessMonitor {
         }
     }
 
-    LocationAccessMonitor(
-            Location location,
-            boolean onlyRead,
-            JobServices services,
-            WrittenLocations history) {
+    LocationAccessMonitor(Location location, boolean onlyRead, JobServices services, WrittenLocations history) {
         this.location = location;
         this.onlyRead = onlyRead;
         this.repositories = services.repositories();

@@ -47,8 +47,7 @@ public final class LocationCheck implements HealthCheck {
             BooleanSupplier started) {
         this.accessChecks = locations.stream()
                 .distinct()
-                .map(location -> new LocationAccessMonitor(
-                        location, onlyRead.test(location), services, history))
+                .map(location -> new LocationAccessMonitor(location, onlyRead.test(location), services, history))
                 .toList();
         this.started = started;
     }

@@ -321,9 +321,11 @@ public final class TaskQueue implements AutoCloseable {
      */
     public Task amend(TaskId id, UnaryOperator<String> change) {
         Instant now = index.clock().instant();
-        return index.update(id, current -> Optional.of(change.apply(current.payload()))
-                        .filter(payload -> !current.state().isFinal() && !payload.equals(current.payload()))
-                        .map(payload -> TaskTransitions.amended(current, payload, now)))
+        return index.update(
+                        id,
+                        current -> Optional.of(change.apply(current.payload()))
+                                .filter(payload -> !current.state().isFinal() && !payload.equals(current.payload()))
+                                .map(payload -> TaskTransitions.amended(current, payload, now)))
                 .orElseGet(() -> current(id));
     }
 
@@ -399,7 +401,8 @@ public final class TaskQueue implements AutoCloseable {
 
     private void endPauseIfDue(TaskId id, PauseEnd end) {
         Optional<Task> task = index.find(id)
-                .filter(found -> found.fencingToken() == end.fencingToken() && !found.state().isFinal());
+                .filter(found -> found.fencingToken() == end.fencingToken()
+                        && !found.state().isFinal());
         if (task.isEmpty()) {
             pauseEnds.remove(id, end);
         } else if (task.get().state() == TaskState.PENDING && end.condition().getAsBoolean()) {

@@ -122,7 +122,9 @@ final class TaskRunner {
         }
         return (task, now) -> task.cancelRequested() || attempt.isCanceled()
                 ? TaskTransitions.canceled(task, now)
-                : withCause(TaskTransitions.waiting(task, error, now.plus(backoff.delayAfterWaits(waits + 1)), now), failure);
+                : withCause(
+                        TaskTransitions.waiting(task, error, now.plus(backoff.delayAfterWaits(waits + 1)), now),
+                        failure);
     }
 
     /** If the handler was asked to stop, the exception is the expected reaction and not a failure. */

@@ -182,9 +182,7 @@ public final class HttpMemberClient implements MemberClient {
             default ->
                 job.optionalObject("progress")
                         .map(progress -> new Running(
-                                progress.longValue("done_bytes"),
-                                progress.optionalLong("total_bytes"),
-waits))
+                                progress.longValue("done_bytes"), progress.optionalLong("total_bytes"), waits))
                         .orElseGet(Running::new);
         };
     }

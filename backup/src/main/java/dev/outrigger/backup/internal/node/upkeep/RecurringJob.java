@@ -66,7 +66,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
      * @param isOutage tells whether the last error of a job is an outage of its store
      * @param settledUntil failures before this time do not count
      */
-    Optional<UpkeepProblem> problem(Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, LibraryNames names) {
+    Optional<UpkeepProblem> problem(
+            Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, LibraryNames names) {
         return repeatedFailure(newestFirst, isOutage, settledUntil, names)
                 .or(() -> unfinished(newestFirst)
                         .filter(isOutage.and(RecurringJob::hasWaitedLong))
@@ -101,9 +102,13 @@ record RecurringJob(String type, String name, Location location, int failures, O
         }
         Task newest = failed.get(0);
         Instant since = endOf(failed.get(failed.size() - 1));
-        boolean lasts =
-                (isOutage.test(newest) && hasWaitedLong(newest)) || Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
-        if (!lasts && failed.stream().filter(job -> job.waits() == 0 && !isOutage.test(job)).count() < failures) {
+        boolean lasts = (isOutage.test(newest) && hasWaitedLong(newest))
+                || Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
+        if (!lasts
+                && failed.stream()
+                                .filter(job -> job.waits() == 0 && !isOutage.test(job))
+                                .count()
+                        < failures) {
             return Optional.empty();
         }
         return Optional.of(new UpkeepProblem(

@@ -127,8 +127,11 @@ public final class UpkeepCheck implements HealthCheck {
                 hanging.find(recurring, jobs, services.nanoTime().getAsLong()));
         for (RecurringJob job : recurring) {
             Instant settledUntil = job.scheduled().map(deadlines::settledUntil).orElse(Instant.EPOCH);
-            Optional<UpkeepProblem> failing =
-                    job.problem(jobs, services.queue()::lastErrorIsOutage, settledUntil, services.backup().names().get());
+            Optional<UpkeepProblem> failing = job.problem(
+                    jobs,
+                    services.queue()::lastErrorIsOutage,
+                    settledUntil,
+                    services.backup().names().get());
             failing.ifPresent(found::add);
             job.scheduled()
                     .flatMap(deadlines::overdue)

@@ -41,7 +41,14 @@ public record BackupRequest(
     }
 
     /** Creates a new request. */
-    public BackupRequest(BackupId id, Location location, List<TableName> tables, String token, Instant requestedAt, Optional<RuleName> rule, Requester requester) {
+    public BackupRequest(
+            BackupId id,
+            Location location,
+            List<TableName> tables,
+            String token,
+            Instant requestedAt,
+            Optional<RuleName> rule,
+            Requester requester) {
         this(id, location, tables, token, requestedAt, rule, requester, false);
     }
 
@@ -52,7 +59,8 @@ public record BackupRequest(
     /** Returns the request of a backup that begins now. If a restore has held it up, the old date would promise data from before that restore. */
     public BackupRequest begunAt(Instant now) {
         return isBehindRestore
-                ? new BackupRequest(id, location, tables, token, now.isAfter(requestedAt) ? now : requestedAt, rule, requester)
+                ? new BackupRequest(
+                        id, location, tables, token, now.isAfter(requestedAt) ? now : requestedAt, rule, requester)
                 : this;
     }
 
@@ -60,10 +68,11 @@ public record BackupRequest(
     public byte[] encode() {
         return JsonWriter.object(json -> {
             json.field("backup_id", id.value())
-                .field("location", location.toString())
-                .strings("table_names", tables.stream().map(TableName::value).toList())
-                .field("token", token)
-                .field("ordered_at", requestedAt);
+                    .field("location", location.toString())
+                    .strings(
+                            "table_names", tables.stream().map(TableName::value).toList())
+                    .field("token", token)
+                    .field("ordered_at", requestedAt);
             if (requester != Requester.UNKNOWN) {
                 json.field("scheduled", requester == Requester.SCHEDULE);
             }
@@ -93,6 +102,6 @@ public record BackupRequest(
                 json.optionalBoolean("scheduled")
                         .map(scheduled -> scheduled ? Requester.SCHEDULE : Requester.OPERATOR)
                         .orElse(Requester.UNKNOWN),
- json.optionalBoolean("behind_restore").orElse(false));
+                json.optionalBoolean("behind_restore").orElse(false));
     }
 }

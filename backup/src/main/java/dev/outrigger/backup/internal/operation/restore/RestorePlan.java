@@ -66,8 +66,16 @@ public record RestorePlan(
     }
 
     /** Creates a plan for which no member has downloaded anything. */
-    public RestorePlan(RestoreId restore, BackupId backup, String location, String token, RestoreMode mode, NodeAddress coordinator,
-            boolean isDraft, List<PlannedTable> tables, Map<NodeAddress, String> obstacles) {
+    public RestorePlan(
+            RestoreId restore,
+            BackupId backup,
+            String location,
+            String token,
+            RestoreMode mode,
+            NodeAddress coordinator,
+            boolean isDraft,
+            List<PlannedTable> tables,
+            Map<NodeAddress, String> obstacles) {
         this(restore, backup, location, token, mode, coordinator, isDraft, tables, obstacles, 0);
     }
 
@@ -110,12 +118,14 @@ public record RestorePlan(
     public RestorePlan withObstacle(NodeAddress member, Optional<String> obstacle) {
         Map<NodeAddress, String> changed = new TreeMap<>(obstacles);
         obstacle.ifPresentOrElse(reason -> changed.put(member, reason), () -> changed.remove(member));
-        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, tables, changed, heartbeats);
+        return new RestorePlan(
+                restore, backup, location, token, mode, coordinator, isDraft, tables, changed, heartbeats);
     }
 
     /** Returns a copy that shows that a member has downloaded more. */
     public RestorePlan withHeartbeat() {
-        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, tables, obstacles, heartbeats + 1);
+        return new RestorePlan(
+                restore, backup, location, token, mode, coordinator, isDraft, tables, obstacles, heartbeats + 1);
     }
 
     /** Returns a copy in which one table is changed. */
@@ -129,7 +139,8 @@ public record RestorePlan(
 
     private RestorePlan withTables(UnaryOperator<PlannedTable> step) {
         List<PlannedTable> changed = tables.stream().map(step).toList();
-        return new RestorePlan(restore, backup, location, token, mode, coordinator, isDraft, changed, obstacles, heartbeats);
+        return new RestorePlan(
+                restore, backup, location, token, mode, coordinator, isDraft, changed, obstacles, heartbeats);
     }
 
     /** Returns a copy in which all tables that are not settled have failed. */
@@ -248,7 +259,7 @@ public record RestorePlan(
                         .collect(Collectors.toMap(
                                 obstacle -> new NodeAddress(obstacle.string("address")),
                                 obstacle -> obstacle.string("reason"))),
- json.optionalLong("heartbeats").orElse(0));
+                json.optionalLong("heartbeats").orElse(0));
     }
 
     private static RestoreMode mode(JsonObject json) {

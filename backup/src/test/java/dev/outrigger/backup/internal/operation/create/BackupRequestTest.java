@@ -38,7 +38,8 @@ class BackupRequestTest {
         Instant later = NINE.plusSeconds(60);
 
         assertThat(BackupRequest.decode(SAMPLE).begunAt(later).requestedAt()).isEqualTo(later);
-        assertThat(BackupRequest.decode(SAMPLE).begunAt(Instant.EPOCH).requestedAt()).isEqualTo(NINE);
+        assertThat(BackupRequest.decode(SAMPLE).begunAt(Instant.EPOCH).requestedAt())
+                .isEqualTo(NINE);
         assertThat(BackupRequest.decode(RELEASED).begunAt(later).requestedAt()).isEqualTo(NINE);
     }
 }
