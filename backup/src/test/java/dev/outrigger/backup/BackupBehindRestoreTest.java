@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -147,12 +148,10 @@ class BackupBehindRestoreTest {
         node.tables.put("orders", Map.of("0/data/a", "orders today"));
         heldRestore("large");
         String backup = scheduledAfter(SECOND);
-        for (int step = 1; step <= 8; step++) {
-            awaitPause(backup, 1);
+        while (awaitPause(backup, 1).longValue("waits") < 4) { // The fourth pause lasts more than two minutes.
             throttle.step();
             node.advance(Duration.ofSeconds(25));
         }
-        awaitPause(backup, 4); // This pause would last more than two minutes.
 
         node.advance(Duration.ofSeconds(35));
 
@@ -187,7 +186,7 @@ class BackupBehindRestoreTest {
     @Test
     void theRestoreStopsABackupThatHasPassedItBeforeItReplacesATable() throws Exception {
         String restore = heldRestore("yesterday");
-        AtomicBoolean wasRevoked = new AtomicBoolean();
+        List<String> claimAtCommits = new CopyOnWriteArrayList<>();
         node.tables.setListener(snapshot);
         String backup = scheduledAfter(MINUTE);
         snapshot.awaitReached();
@@ -199,7 +198,7 @@ class BackupBehindRestoreTest {
                             .read(new RestoreId("clock-backup-" + backup))
                             .orElseThrow()
                             .content();
-                    wasRevoked.set(new String(claim, StandardCharsets.UTF_8).contains("revoked"));
+                    claimAtCommits.add(new String(claim, StandardCharsets.UTF_8));
                 }
             }
         });
@@ -207,7 +206,7 @@ class BackupBehindRestoreTest {
         throttle.release();
 
         node.await(restore, "completed");
-        assertThat(wasRevoked).isTrue();
+        assertThat(claimAtCommits).hasSize(2).allMatch(claim -> claim.contains("revoked"));
         snapshot.release();
         node.await(backup, "failed");
         assertThat(rowsOf(newestBackup())).contains("alpha", "gamma");

@@ -223,7 +223,7 @@ class ClusterBackupBehindRestoreTest {
             await().until(() -> plan().heartbeats() == heartbeats);
             awaitListingOfN1();
         }
-        awaitPause(backup, 3);
+        awaitPause(backup, 2);
         throttle.release();
 
         n3.await(restore, "completed");

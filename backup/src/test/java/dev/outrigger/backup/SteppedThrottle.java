@@ -19,9 +19,9 @@ final class SteppedThrottle implements Throttle {
     private boolean mayStep;
     private boolean isWaiting;
 
-    /** Returns the content of a file whose transfer takes more than eight steps. */
+    /** Returns the content of a file whose transfer takes at least 16 steps. */
     static String largeFile() {
-        byte[] bytes = new byte[9 << 20];
+        byte[] bytes = new byte[12 << 20];
         new Random(1).nextBytes(bytes);
         return Base64.getEncoder().encodeToString(bytes);
     }
