@@ -280,7 +280,7 @@ class BucketBackupsTest {
     @Test
     void aBackupToAClassThatCannotBeReadContinuesAfterARestart() throws Exception {
         start(builder -> builder.s3(s3.settings().storageClass("DEEP_ARCHIVE").build()));
-        s3.fault = call -> Optional.of(Answer.error(503, "SlowDown"))
+        s3.fault = call -> Optional.of(Answer.error(503, "ServiceUnavailable"))
                 .filter(any ->
                         call.operation().equals("PutObject") && call.key().equals("kv/b1-cluster-metadata.json"));
         at.node.send(Method.POST, "/backup", at.request("b1", ""));

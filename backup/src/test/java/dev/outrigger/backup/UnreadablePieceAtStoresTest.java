@@ -47,8 +47,7 @@ class UnreadablePieceAtStoresTest {
         "GetObject, 500, InternalError, damaged",
         "GetObject|HeadObject, 403, AccessDenied, damaged",
         "GetObject, 403, InvalidObjectState, completed",
-        "GetObject, 503, SlowDown, completed",
-        "GetObject, 400, KMS.ThrottlingException, completed",
+        "GetObject, 503, ServiceUnavailable, completed",
         "GetObject, 504, GatewayTimeout, completed"
     })
     void inABucket(String requests, int status, String code, String expected) throws Exception {

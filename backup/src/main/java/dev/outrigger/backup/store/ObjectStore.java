@@ -126,6 +126,9 @@ public interface ObjectStore extends AutoCloseable {
         return read(name);
     }
 
+    /** Notes the length that a listing has shown for an object that is about to be read, which saves a request for it. Sends none. */
+    default void expectLength(ObjectName name, long bytes) {}
+
     /**
      * Reads the first bytes of an object, if it exists.
      *
@@ -225,6 +228,13 @@ public interface ObjectStore extends AutoCloseable {
      * be left out. By default all are: in a directory, a listing costs more than those calls.
      */
     default void forEachReadable(String prefix, Visitor visitor) throws IOException {}
+
+    /**
+     * Does what {@link #forEachReadable} does, but lists only one page.
+     *
+     * @param after only names greater than this one
+     */
+    default void forEachReadableOnPage(String prefix, String after, Visitor visitor) throws IOException {}
 
     /**
      * Returns a function that finds readable objects at less cost than {@link #status}, in a store that has no cheap listing. Its answers

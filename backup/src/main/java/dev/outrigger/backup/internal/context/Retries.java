@@ -108,6 +108,16 @@ public final class Retries {
         return isWaiting;
     }
 
+    /** Tells whether the job was cancelled, or must stop for another reason. */
+    public boolean mustStop() {
+        try {
+            control.throwIfStopped();
+            return false;
+        } catch (JobStoppedException e) {
+            return true; // The job asks again when it handles the failure of the store.
+        }
+    }
+
     /** Registers a waiting request, and returns when the outage began. */
     private synchronized long join(StoreException failure, long now) {
         if (waiting == 0) {
@@ -151,12 +161,11 @@ public final class Retries {
 
     private boolean mayWait() {
         try {
-            control.throwIfStopped();
-            if (!ended && conditions.stream().allMatch(Condition::holds)) {
+            if (!mustStop() && !ended && conditions.stream().allMatch(Condition::holds)) {
                 return true;
             }
         } catch (JobStoppedException e) {
-            // The job asks again when it handles the failure of the store.
+            // A condition may stop the job too.
         }
         ended = true;
         return false;

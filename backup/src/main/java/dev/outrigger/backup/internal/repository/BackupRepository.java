@@ -31,6 +31,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -267,8 +268,15 @@ public final class BackupRepository implements AutoCloseable {
      * @throws ArchivedObjectsException if some are archived; names them all
      */
     public List<Optional<StoredObject>> statReadable(List<BackupFile> files) throws IOException {
-        List<Optional<ObjectStatus>> found = requests()
-                .map(files, file -> StoredFileReader.of(store, file.name()).status());
+        Map<ObjectName, StoredObject> listed = BatchObjectLookup.findReadable(
+                store, files.stream().map(BackupFile::name).toList());
+        List<Optional<ObjectStatus>> found = requests().map(files, file -> {
+            Optional<StoredObject> object = Optional.ofNullable(listed.get(file.name()));
+            // A listing may miss a file or lag behind, so it is no proof of damage.
+            return file.findDamage(object).isEmpty()
+                    ? object.map(intact -> new ObjectStatus(intact, false))
+                    : StoredFileReader.of(store, file.name()).status();
+        });
         List<ObjectName> archived = found.stream()
                 .flatMap(Optional::stream)
                 .filter(ObjectStatus::archived)

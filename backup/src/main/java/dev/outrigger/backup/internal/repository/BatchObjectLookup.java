@@ -5,14 +5,18 @@ import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Finds length and version of many files with few requests. It jumps ahead in listings and may miss a file, so its callers ask again for
@@ -27,6 +31,11 @@ final class BatchObjectLookup {
 
     /** This many pages are always allowed, because the metadata and the shards of even a small backup are far apart in a listing. */
     private static final int FREE_PAGES = 3;
+
+    /** A page that finds fewer files takes longer than asking for them all at once. */
+    static final int MIN_READABLE_PER_PAGE = 32;
+
+    private static final int HEAP_BYTES_PER_PAGE = 16 << 20;
 
     private BatchObjectLookup() {}
 
@@ -44,6 +53,55 @@ final class BatchObjectLookup {
         ParallelRequests.of(store)
                 .map(names.stream().filter(name -> rest.contains(name.value())).toList(), name -> stat(store, name))
                 .forEach(answer -> answer.ifPresent(object -> found.put(object.name(), object)));
+        return found;
+    }
+
+    /**
+     * Finds files that are certainly not archived, for a caller that waits for the result. The names are known, so the pages can be listed in
+     * parallel. Each round shows how many of the names a page holds, and so where the pages of the next round begin.
+     */
+    static Map<ObjectName, StoredObject> findReadable(ObjectStore store, Collection<ObjectName> names)
+            throws IOException {
+        Map<ObjectName, StoredObject> found = new HashMap<>();
+        ParallelRequests requests =
+                ParallelRequests.of(store).atMost(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_PAGE);
+        List<ObjectName> wanted = names.stream().distinct().sorted().toList();
+        int perPage = Math.max(MIN_READABLE_PER_PAGE, wanted.size() / FREE_PAGES + 1);
+        while (Math.min(perPage, wanted.size()) >= MIN_READABLE_PER_PAGE && !store.listsAllNames()) {
+            List<List<StoredObject>> pages = requests.map(runs(wanted, perPage), run -> listReadable(store, run));
+            pages.forEach(page -> page.forEach(object -> found.put(object.name(), object)));
+            perPage = pages.stream().mapToInt(List::size).max().orElse(0);
+            wanted = wanted.stream().filter(name -> !found.containsKey(name)).toList();
+        }
+        return found;
+    }
+
+    private static List<List<ObjectName>> runs(List<ObjectName> names, int length) {
+        return IntStream.iterate(0, from -> from < names.size(), from -> from + length)
+                .mapToObj(from -> names.subList(from, Math.min(from + length, names.size())))
+                .toList();
+    }
+
+    /** Returns those of some sorted names that are on the page that begins with the first. */
+    private static List<StoredObject> listReadable(ObjectStore store, List<ObjectName> run) throws IOException {
+        String first = run.get(0).value();
+        Set<ObjectName> wanted = new HashSet<>(run);
+        List<StoredObject> found = new ArrayList<>();
+        try {
+            store.forEachReadableOnPage(
+                    commonPrefix(first, run.get(run.size() - 1).value()),
+                    first.substring(0, first.length() - 1),
+                    object -> {
+                        if (wanted.remove(object.name())) {
+                            found.add(object);
+                        }
+                    });
+        } catch (StoreException e) {
+            if (!e.isPermanent()) {
+                throw e;
+            }
+            // A caller that may not list can still ask for each file.
+        }
         return found;
     }
 

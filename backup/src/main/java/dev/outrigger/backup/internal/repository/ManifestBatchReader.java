@@ -179,6 +179,7 @@ public final class ManifestBatchReader {
 
     private Optional<Manifest> readAndRemember(BackupId id, StoredObject listed)
             throws IOException, BadManifestException {
+        manifests.expectLength(id, listed.bytes());
         Optional<byte[]> document = manifests.document(id);
         if (document.isEmpty()) {
             return Optional.empty();

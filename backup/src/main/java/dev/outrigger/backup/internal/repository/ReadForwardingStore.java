@@ -76,6 +76,11 @@ public abstract class ReadForwardingStore implements ObjectStore {
     }
 
     @Override
+    public void expectLength(ObjectName name, long bytes) {
+        store.expectLength(name, bytes);
+    }
+
+    @Override
     public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
         return store.list(prefix, after, limit);
     }
@@ -98,6 +103,11 @@ public abstract class ReadForwardingStore implements ObjectStore {
     @Override
     public void forEachReadable(String prefix, Visitor visitor) throws IOException {
         visit(prefix, each -> store.forEachReadable(prefix, each), visitor);
+    }
+
+    @Override
+    public void forEachReadableOnPage(String prefix, String after, Visitor visitor) throws IOException {
+        visit(prefix, each -> store.forEachReadableOnPage(prefix, after, each), visitor);
     }
 
     @Override

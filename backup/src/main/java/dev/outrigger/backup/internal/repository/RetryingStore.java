@@ -9,6 +9,7 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
@@ -34,7 +35,8 @@ final class RetryingStore extends ReadForwardingStore {
 
     /** @param store is closed with the returned store. Any retries that it already has are replaced */
     static ObjectStore of(Location location, ObjectStore store, Retries retries) {
-        ObjectStore plain = plain(store);
+        ObjectStore plain =
+                plain(store) instanceof PatientStore patient ? patient.hurriedBy(retries::mustStop) : plain(store);
         return retries.isEnabled() ? new RetryingStore(plain, new RetryingRequests(location, plain, retries)) : plain;
     }
 

@@ -75,6 +75,11 @@ public final class StoredManifests {
         return document.isPresent() ? Optional.of(decode(document.get(), id)) : Optional.empty();
     }
 
+    /** Notes the length that a listing has shown for a manifest or tombstone that is about to be read, so that one request reads it. */
+    public void expectLength(BackupId id, long bytes) {
+        store.expectLength(new BackupNames(id).manifest(), bytes);
+    }
+
     Optional<byte[]> document(BackupId id) throws IOException {
         // One byte more than allowed: then the codec refuses a document that is too large.
         return store.read(new BackupNames(id).manifest(), ManifestCodec.MAX_BYTES + 1);

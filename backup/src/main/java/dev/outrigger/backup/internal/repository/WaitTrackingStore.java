@@ -10,6 +10,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.Resumable;
@@ -22,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -29,7 +31,7 @@ import java.util.function.Function;
  * Reports each call that can block to a {@link StoreWaitTracker}, also those of sinks and streams, and each write or removal to a listener. Safe for
  * use by many threads.
  */
-final class WaitTrackingStore extends ReadForwardingStore {
+final class WaitTrackingStore extends ReadForwardingStore implements PatientStore {
 
     private final StoreWaitTracker watch;
     private final int maxParallelRequests;
@@ -57,10 +59,23 @@ final class WaitTrackingStore extends ReadForwardingStore {
         StoreWaitTracker watch = StoreWaitTracker.current();
         ObjectStore store = watch.call(() -> opener.open(location));
         return new WaitTrackingStore(
-                store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store,
-                watch,
-                maxParallelRequests,
-                changed);
+                        store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store,
+                        watch,
+                        maxParallelRequests,
+                        changed)
+                .hurriedBy(() -> false);
+    }
+
+    /** Work that nobody waits for any more is always in a hurry. */
+    @Override
+    public ObjectStore hurriedBy(BooleanSupplier mustStop) {
+        return store instanceof PatientStore patient
+                ? new WaitTrackingStore(
+                        patient.hurriedBy(() -> watch.hasEnded() || mustStop.getAsBoolean()),
+                        watch,
+                        maxParallelRequests,
+                        changed)
+                : this;
     }
 
     @Override

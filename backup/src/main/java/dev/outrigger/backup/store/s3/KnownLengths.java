@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The lengths that objects had when they were last written or asked for. A proxy can cut a response and its {@code Content-Length}, so a reader
+ * The lengths that objects had when they were last written, asked for or listed. A proxy can cut a response and its {@code Content-Length}, so a reader
  * needs the length from another source. A job reads its manifest several times, and this saves it a request each time. An outdated length only
  * costs one. Safe for use by many threads.
  */
@@ -26,12 +26,16 @@ final class KnownLengths {
     }
 
     /** Notes the length of an object, and returns the object. */
-    synchronized StoredObject note(S3Location location, StoredObject object) {
-        lengths.put(new Key(location, object.name()), object.bytes());
+    StoredObject note(S3Location location, StoredObject object) {
+        note(location, object.name(), object.bytes());
+        return object;
+    }
+
+    synchronized void note(S3Location location, ObjectName name, long bytes) {
+        lengths.put(new Key(location, name), bytes);
         if (lengths.size() > MAX_OBJECTS) {
             lengths.remove(lengths.keySet().iterator().next());
         }
-        return object;
     }
 
     synchronized void forget(S3Location location, ObjectName name) {

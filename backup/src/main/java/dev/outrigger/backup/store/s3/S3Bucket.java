@@ -2,6 +2,7 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
@@ -11,8 +12,9 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -26,17 +28,14 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
  * A location in a bucket, and the client for it.
  *
  * @param connection shared with other locations
- * @param answered called when a {@link #call} has succeeded
+ * @param answered called when a request has succeeded
+ * @param mustStop see {@link PatientStore#hurriedBy}
  */
-record S3Bucket(S3Connection connection, S3Location location, Runnable answered) {
+record S3Bucket(S3Connection connection, S3Location location, Runnable answered, BooleanSupplier mustStop) {
 
     /** The remedy for an answer that S3 would not give. */
     static final String CHECK_PROTOCOL =
             "Check that no proxy changes its answers. If none does, update the store or use another one.";
-
-    S3Client client() {
-        return connection.client();
-    }
 
     String bucketName() {
         return location.bucket();
@@ -57,14 +56,45 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered)
     }
 
     /** Sends a request. Converts a failure to the exception that {@link ObjectStore} specifies. */
-    <T> T call(S3Operation operation, Supplier<T> request) throws IOException {
+    <T> T call(S3Operation operation, Function<S3Client, T> request) throws IOException {
         try {
-            T answer = request.get();
-            answered.run();
-            return answer;
+            return send(request);
         } catch (SdkException e) {
             throw failure(operation, e);
         }
+    }
+
+    /**
+     * Sends a request as a {@link ThrottledRequest}. There is no other way to the client, so that no request is sent past the rate limiter.
+     *
+     * @throws SdkException if the request fails
+     */
+    <T> T send(Function<S3Client, T> request) {
+        return sendUnlessDown(request, () -> false);
+    }
+
+    /**
+     * Sends a request whose errors have no body, and so no code.
+     *
+     * @param witness a request whose errors have one, to tell throttling from an outage
+     */
+    <T> T send(Function<S3Client, T> request, Consumer<S3Client> witness) {
+        return sendUnlessDown(request, () -> {
+            try {
+                witness.accept(connection.client());
+                return true;
+            } catch (SdkException e) {
+                return S3Errors.isThrottling(e) || S3Errors.isAnswer(e);
+            }
+        });
+    }
+
+    private <T> T sendUnlessDown(Function<S3Client, T> request, BooleanSupplier isStoreUp) {
+        T answer = new ThrottledRequest(
+                        connection.limiter(bucketName()), connection.settings().attempts(), mustStop, isStoreUp)
+                .send(() -> request.apply(connection.client()));
+        answered.run();
+        return answer;
     }
 
     IOException failure(S3Operation operation, SdkException e) {
@@ -84,11 +114,17 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered)
         return connection.caveats(location.bucket());
     }
 
-    /** Begins to read an object. Disables the SDK's timeout for the first read, which would start a process-wide thread. */
+    /** Begins to read an object. */
     ResponseInputStream<GetObjectResponse> get(ObjectName name, Consumer<GetObjectRequest.Builder> options) {
-        return client().getObject(
-                        get -> get.bucket(bucketName()).key(key(name)).applyMutation(options),
-                        ResponseTransformer.toInputStream(Duration.ZERO));
+        return send(client -> get(client, name, options));
+    }
+
+    /** Disables the SDK's timeout for the first read, which would start a process-wide thread. */
+    ResponseInputStream<GetObjectResponse> get(
+            S3Client client, ObjectName name, Consumer<GetObjectRequest.Builder> options) {
+        return client.getObject(
+                get -> get.bucket(bucketName()).key(key(name)).applyMutation(options),
+                ResponseTransformer.toInputStream(Duration.ZERO));
     }
 
     /** Reads the metadata of an object, if it exists. */

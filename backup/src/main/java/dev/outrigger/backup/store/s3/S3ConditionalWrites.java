@@ -92,8 +92,7 @@ final class S3ConditionalWrites {
     }
 
     private @Nullable String put(Write write, PartBuffer content, Optional<String> condition) {
-        return bucket.client()
-                .putObject(
+        return bucket.send(client -> client.putObject(
                         put -> put.bucket(bucket.bucketName())
                                 .key(bucket.key(write.name()))
                                 .metadata(Map.of(TOKEN_METADATA_KEY, write.token()))
@@ -102,7 +101,7 @@ final class S3ConditionalWrites {
                                 .ifNoneMatch(condition.orElse(null))
                                 .overrideConfiguration(override -> override.apiCallAttemptTimeout(
                                         bucket.connection().timeout(content.length()))),
-                        content.body())
+                        content.body()))
                 .eTag();
     }
 

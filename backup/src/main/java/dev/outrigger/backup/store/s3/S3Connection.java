@@ -9,16 +9,17 @@ import dev.outrigger.backup.store.StoreException.Kind;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import javax.xml.stream.XMLStreamException;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
@@ -46,6 +47,8 @@ public final class S3Connection implements AutoCloseable {
     private final ObjectStore.ReadAhead readAhead;
 
     private final Map<String, BucketCaveats> caveats = new ConcurrentHashMap<>();
+    private final Map<String, AdaptiveRateLimiter> limiters = new ConcurrentHashMap<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     private S3Connection(S3Settings settings, PartBuffers buffers, S3Environment environment) throws StoreException {
         this.settings = settings;
@@ -99,7 +102,7 @@ public final class S3Connection implements AutoCloseable {
                 .scheduledExecutorService(timer)
                 .addExecutionInterceptor(failedHost)
                 .apiCallAttemptTimeout(settings.requestTimeout())
-                .retryStrategy(DefaultRetryStrategy.standardStrategyBuilder()
+                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                         .maxAttempts(settings.attempts())
                         // After an outage, the circuit breaker would block retries until hundreds of requests have
                         // succeeded. Jobs use a growing backoff instead.
@@ -110,6 +113,7 @@ public final class S3Connection implements AutoCloseable {
     }
 
     private S3Client newClient(S3Endpoint endpoint, AwsProfile profile, FailedHostInterceptor failedHost) {
+        ClientOverrideConfiguration.Builder overrides = configuration(profile, failedHost);
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(http)
                 .region(endpoint.region())
@@ -122,7 +126,8 @@ public final class S3Connection implements AutoCloseable {
                 .disableMultiRegionAccessPoints(true)
                 .disableS3ExpressSessionAuth(true)
                 .crossRegionAccessEnabled(endpoint.crossRegion())
-                .overrideConfiguration(configuration(profile, failedHost)
+                .overrideConfiguration(overrides
+                        .retryStrategy(new RetriesWithoutThrottling(overrides.retryStrategy()))
                         .addExecutionInterceptor(new AttemptCount())
                         .addExecutionInterceptor(new EncryptionHeaders(settings))
                         .build());
@@ -162,6 +167,10 @@ public final class S3Connection implements AutoCloseable {
         return caveats.computeIfAbsent(bucket, name -> new BucketCaveats());
     }
 
+    AdaptiveRateLimiter limiter(String bucket) {
+        return limiters.computeIfAbsent(bucket, name -> AdaptiveRateLimiter.until(closed));
+    }
+
     /** Returns the time limit for one attempt at a request with a body. */
     Duration timeout(long bytes) {
         Duration limit = settings.requestTimeout();
@@ -175,6 +184,7 @@ public final class S3Connection implements AutoCloseable {
 
     @Override
     public void close() {
+        closed.countDown();
         client.close();
         http.close();
         credentials.release().run();

@@ -30,15 +30,24 @@ final class S3Errors {
     private static final int NOT_ALLOWED = 405;
     private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final int INTERNAL_ERROR = 500;
     private static final int NOT_IMPLEMENTED = 501;
+    private static final int UNAVAILABLE = 503;
     private static final int INSUFFICIENT_STORAGE = 507;
 
     private static final Set<String> STORAGE_FULL =
             Set.of("QuotaExceeded", "XMinioStorageFull", "XMinioAdminBucketQuotaExceeded");
 
-    /** Transient statuses: a timeout, conflicting writes, too many requests, and a proxy's answer to a request that broke off. */
-    private static final Set<Integer> PASSING_STATUS = Set.of(408, CONFLICT, PRECONDITION_FAILED, 429, 499);
+    /**
+     * Amazon S3, Ceph and Backblaze B2 throttle with 503 SlowDown, and Cloudflare R2 and Google Cloud Storage with the status 429. MinIO's
+     * SlowDownRead and SlowDownWrite are left out, because it also sends them when it has lost its quorum.
+     */
+    private static final Set<String> THROTTLING_CODES =
+            Set.of("SlowDown", "TooManyRequests", "RequestRateLimitExceeded", "KMS.ThrottlingException");
+
+    /** Transient statuses: a timeout, conflicting writes, and a proxy's answer to a request that broke off. */
+    private static final Set<Integer> PASSING_STATUS = Set.of(408, CONFLICT, PRECONDITION_FAILED, 499);
 
     /** The codes of client errors that may be transient, whatever their status. */
     private static final Set<String> PASSING_CODES = Set.of(
@@ -56,9 +65,6 @@ final class S3Errors {
             "RequestTimeTooSkewed",
             "TokenRefreshRequired",
             "IDPCommunicationError",
-            // Too many requests.
-            "KMS.ThrottlingException",
-            "RequestRateLimitExceeded",
             // The next attempt begins a new upload.
             "NoSuchUpload");
 
@@ -94,14 +100,32 @@ final class S3Errors {
         return code(e).equals("InvalidObjectState");
     }
 
+    /** Returns whether the store says that it gets too many requests. */
+    static boolean isThrottling(SdkException e) {
+        return status(e) == TOO_MANY_REQUESTS
+                || THROTTLING_CODES.contains(code(e))
+                || (e instanceof AwsServiceException service && service.isThrottlingException());
+    }
+
+    /** Returns whether the store throttles, or sends a status that stores and proxies use both for throttling and for an outage. */
+    static boolean mayBeThrottling(SdkException e) {
+        return isThrottling(e) || status(e) == UNAVAILABLE;
+    }
+
+    /** Returns whether the store has served the request, and the error only tells that an object exists or is missing. */
+    static boolean isAnswer(SdkException e) {
+        return isNotFound(e) || isPreconditionFailed(e);
+    }
+
     /** Returns whether a request certainly had no effect, and no earlier attempt had one. */
     static boolean isRefused(SdkException e) {
-        boolean first = Integer.valueOf(1).equals(e.numAttempts());
-        return first && isClientError(e) && !isPreconditionFailed(e) && !isNotFound(e);
+        boolean first = Integer.valueOf(1).equals(e.numAttempts())
+                && Stream.of(e.getSuppressed()).noneMatch(AwsServiceException.class::isInstance);
+        return first && isClientError(e) && !isAnswer(e);
     }
 
     static boolean isClientError(SdkException e) {
-        return status(e) >= 400 && status(e) < 500;
+        return status(e) >= 400 && status(e) < 500 && !isThrottling(e);
     }
 
     /** Returns the status of the response; 0 if there is none. */
@@ -174,9 +198,7 @@ final class S3Errors {
 
     /** Tells whether the store has had an internal error. Other statuses of servers and proxies mean throttling, a timeout or an outage. */
     private static boolean isFault(SdkException e) {
-        return status(e) == INTERNAL_ERROR
-                && !((AwsServiceException) e).isThrottlingException()
-                && !code(e).contains("Timeout");
+        return status(e) == INTERNAL_ERROR && !isThrottling(e) && !code(e).contains("Timeout");
     }
 
     private static Kind kind(SdkException e) {
@@ -187,7 +209,7 @@ final class S3Errors {
             return isUntrusted(e) ? Kind.REFUSED : Kind.WAIT;
         }
         if (PASSING_CODES.contains(code(e))
-                || ((AwsServiceException) e).isThrottlingException()
+                || isThrottling(e)
                 || (PASSING_STATUS.contains(status(e)) && !code(e).equals("InvalidBucketState"))) {
             return Kind.WAIT;
         }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /** Asks a store about one object. The answer to HEAD has no body, so the reason of a failure takes another request. */
@@ -31,7 +32,11 @@ record S3ObjectLookup(S3Bucket bucket, ObjectName name) {
         // A bare 400 or 403 may be an expired token or a wrong clock, which pass, as well as a missing permission.
         Optional<SdkException> refusal = tryRead().filter(e -> !S3Errors.isArchived(e));
         if (refusal.isEmpty()) {
-            return bucket.call(S3Operation.HEAD_OBJECT, this::sendHead);
+            try {
+                return sendHead();
+            } catch (SdkException e) {
+                throw bucket.failure(S3Operation.HEAD_OBJECT, e);
+            }
         }
         if (S3Errors.isNotFound(refusal.get()) || (S3Errors.isDenied(refusal.get()) && isUnlisted())) {
             return Optional.empty();
@@ -41,8 +46,10 @@ record S3ObjectLookup(S3Bucket bucket, ObjectName name) {
 
     private Optional<HeadObjectResponse> sendHead() {
         try {
-            HeadObjectResponse object = bucket.client()
-                    .headObject(head -> head.bucket(bucket.bucketName()).key(bucket.key(name)));
+            HeadObjectResponse object = bucket.send(
+                    client -> client.headObject(
+                            head -> head.bucket(bucket.bucketName()).key(bucket.key(name))),
+                    this::readFirstByte);
             bucket.caveats().found(object.versionId());
             return Optional.of(object);
         } catch (SdkException e) {
@@ -53,11 +60,17 @@ record S3ObjectLookup(S3Bucket bucket, ObjectName name) {
         }
     }
 
+    private void readFirstByte(S3Client client) {
+        bucket.get(client, name, get -> get.range("bytes=0-0")).abort(); // Some stores ignore the range.
+    }
+
     /** Reads the first byte. Returns the failure, if there is one. */
     private Optional<SdkException> tryRead() {
         try {
-            bucket.get(name, get -> get.range("bytes=0-0")).abort(); // Some stores ignore the range.
-            return Optional.empty();
+            return bucket.send(client -> {
+                readFirstByte(client);
+                return Optional.empty();
+            });
         } catch (SdkException e) {
             return S3Errors.status(e) == EMPTY_OBJECT ? Optional.empty() : Optional.of(e);
         }

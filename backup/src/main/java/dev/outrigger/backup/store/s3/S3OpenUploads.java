@@ -70,7 +70,7 @@ final class S3OpenUploads {
     /** Returns empty if listing uploads is denied or unsupported. It needs a bucket-wide permission, which owners of shared buckets withhold. */
     private Optional<ListMultipartUploadsResponse> send(ListMultipartUploadsRequest request) throws IOException {
         try {
-            ListMultipartUploadsResponse page = bucket.client().listMultipartUploads(request);
+            ListMultipartUploadsResponse page = bucket.send(client -> client.listMultipartUploads(request));
             bucket.caveats().listedUploads(true);
             return Optional.of(page);
         } catch (SdkException e) {
@@ -112,10 +112,9 @@ final class S3OpenUploads {
 
     private void sendAbort(OpenUpload upload) throws IOException {
         try {
-            bucket.client()
-                    .abortMultipartUpload(abort -> abort.bucket(bucket.bucketName())
-                            .key(bucket.key(upload.name()))
-                            .uploadId(upload.id()));
+            bucket.send(client -> client.abortMultipartUpload(abort -> abort.bucket(bucket.bucketName())
+                    .key(bucket.key(upload.name()))
+                    .uploadId(upload.id())));
         } catch (SdkException e) {
             if (!S3Errors.isNotFound(e)) {
                 throw bucket.failure(S3Operation.ABORT_UPLOAD, e);
@@ -125,10 +124,9 @@ final class S3OpenUploads {
 
     private boolean isGone(OpenUpload upload) throws IOException {
         try {
-            return bucket.client()
-                    .listParts(list -> list.bucket(bucket.bucketName())
+            return bucket.send(client -> client.listParts(list -> list.bucket(bucket.bucketName())
                             .key(bucket.key(upload.name()))
-                            .uploadId(upload.id()))
+                            .uploadId(upload.id())))
                     .parts()
                     .isEmpty();
         } catch (SdkException e) {

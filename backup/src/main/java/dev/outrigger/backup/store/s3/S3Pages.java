@@ -130,11 +130,10 @@ final class S3Pages {
     private ListObjectsV2Response request(Position position) throws IOException {
         return bucket.call(
                 S3Operation.LIST_OBJECTS,
-                () -> bucket.client()
-                        .listObjectsV2(list -> list.bucket(bucket.bucketName())
-                                .prefix(bucket.key(request.prefix()))
-                                .delimiter("/")
-                                .maxKeys(MAX_KEYS)
-                                .applyMutation(position::applyTo)));
+                client -> client.listObjectsV2(list -> list.bucket(bucket.bucketName())
+                        .prefix(bucket.key(request.prefix()))
+                        .delimiter("/")
+                        .maxKeys(MAX_KEYS)
+                        .applyMutation(position::applyTo)));
     }
 }

@@ -12,6 +12,7 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStore.Protection;
+import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.S3Location;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -44,7 +46,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * Stores objects in a bucket, with keys of a prefix, a slash and a name. Every write has an MD5 checksum, and is conditional if it must not
  * replace an object. If a response is lost, the store reads the object's metadata to find out whether the write took effect.
  */
-public final class S3Store implements ReportingStore {
+public final class S3Store implements ReportingStore, PatientStore {
 
     /** Requests run in parallel because each takes about 20 ms, and there can be 10,000 shards. */
     static final int MAX_PARALLEL_REQUESTS = 32;
@@ -57,18 +59,23 @@ public final class S3Store implements ReportingStore {
     private final KnownLengths lengths;
 
     public S3Store(S3Connection connection, S3Location location) {
-        this(connection, location, () -> {});
+        this(new S3Bucket(connection, location, () -> {}, () -> false));
     }
 
-    private S3Store(S3Connection connection, S3Location location, Runnable answered) {
-        this.bucket = new S3Bucket(connection, location, answered);
-        this.lengths = connection.lengths();
+    private S3Store(S3Bucket bucket) {
+        this.bucket = bucket;
+        this.lengths = bucket.connection().lengths();
         this.writes = new S3ConditionalWrites(bucket, Optional.empty());
     }
 
     @Override
     public ObjectStore reportingTo(Runnable answered) {
-        return new S3Store(bucket.connection(), bucket.location(), answered);
+        return new S3Store(new S3Bucket(bucket.connection(), bucket.location(), answered, bucket.mustStop()));
+    }
+
+    @Override
+    public ObjectStore hurriedBy(BooleanSupplier mustStop) {
+        return new S3Store(new S3Bucket(bucket.connection(), bucket.location(), bucket.answered(), mustStop));
     }
 
     /** Sends no request. The commit checks whether the name is free. */
@@ -169,6 +176,11 @@ public final class S3Store implements ReportingStore {
         return length.isPresent() ? readExpecting(name, length.get()) : askAndRead(name);
     }
 
+    @Override
+    public void expectLength(ObjectName name, long bytes) {
+        lengths.note(bucket.location(), name, bytes);
+    }
+
     private Optional<InputStream> askAndRead(ObjectName name) throws IOException {
         lengths.forget(bucket.location(), name);
         Optional<StoredObject> known = stat(name);
@@ -234,6 +246,20 @@ public final class S3Store implements ReportingStore {
         forEachOfClass(prefix, Predicate.not(S3ObjectLookup::isArchivable), visitor);
     }
 
+    /** Needs no {@link S3Listing}, which would read a second page: a wrong order only leaves objects out. */
+    @Override
+    public void forEachReadableOnPage(String prefix, String after, Visitor visitor) throws IOException {
+        ListRequest request = new ListRequest(prefix, after, 1_000);
+        for (S3Object object : new S3Pages(bucket, request).next()) {
+            Optional<ObjectName> name = request.match(bucket.nameOf(object.key()));
+            if (name.isPresent()
+                    && S3Bucket.version(object.eTag()).isPresent()
+                    && !S3ObjectLookup.isArchivable(String.valueOf(object.storageClassAsString()))) {
+                visitor.visit(toStoredObject(Map.entry(name.get(), object)));
+            }
+        }
+    }
+
     private void forEachOfClass(String prefix, Predicate<String> storageClass, Visitor visitor) throws IOException {
         S3Listing listing = new S3Listing(bucket, new ListRequest(prefix, "", 1_000));
         while (listing.hasNext()) {
@@ -264,7 +290,11 @@ public final class S3Store implements ReportingStore {
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new S3Store(bucket.connection(), (S3Location) bucket.location().child(PIECES), bucket.answered());
+        return new S3Store(new S3Bucket(
+                bucket.connection(),
+                (S3Location) bucket.location().child(PIECES),
+                bucket.answered(),
+                bucket.mustStop()));
     }
 
     /** Leaves most connections to transfers and to other jobs. */
@@ -293,9 +323,8 @@ public final class S3Store implements ReportingStore {
     public void delete(ObjectName name) throws IOException {
         DeleteObjectResponse response = bucket.call(
                 S3Operation.DELETE_OBJECT,
-                () -> bucket.client()
-                        .deleteObject(
-                                delete -> delete.bucket(bucket.bucketName()).key(bucket.key(name))));
+                client -> client.deleteObject(
+                        delete -> delete.bucket(bucket.bucketName()).key(bucket.key(name))));
         lengths.forget(bucket.location(), name);
         bucket.caveats().deleted(response.deleteMarker());
     }
@@ -352,12 +381,8 @@ public final class S3Store implements ReportingStore {
         PartBuffer sent = PartBuffer.of(new byte[] {1});
         String wrong = PartBuffer.of(new byte[] {2}).md5();
         try {
-            bucket.client()
-                    .putObject(
-                            put -> put.bucket(bucket.bucketName())
-                                    .key(bucket.key(name))
-                                    .contentMD5(wrong),
-                            sent.body());
+            bucket.send(client -> client.putObject(
+                    put -> put.bucket(bucket.bucketName()).key(bucket.key(name)).contentMD5(wrong), sent.body()));
             return false;
         } catch (SdkException e) {
             if (S3Errors.isClientError(e)) {

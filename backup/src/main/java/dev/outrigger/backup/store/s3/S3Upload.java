@@ -37,8 +37,7 @@ final class S3Upload {
         AtomicInteger attempts = new AtomicInteger();
         String id = bucket.call(
                 S3Operation.CREATE_UPLOAD,
-                () -> bucket.client()
-                        .createMultipartUpload(create -> create.bucket(bucket.bucketName())
+                client -> client.createMultipartUpload(create -> create.bucket(bucket.bucketName())
                                 .key(bucket.key(name))
                                 .metadata(Map.of(S3ConditionalWrites.TOKEN_METADATA_KEY, token))
                                 .storageClass(bucket.connection()
@@ -63,16 +62,15 @@ final class S3Upload {
         }
         UploadPartResponse response = bucket.call(
                 S3Operation.UPLOAD_PART,
-                () -> bucket.client()
-                        .uploadPart(
-                                part -> part.bucket(bucket.bucketName())
-                                        .key(bucket.key(name))
-                                        .uploadId(id)
-                                        .partNumber(number)
-                                        .contentMD5(content.md5())
-                                        .overrideConfiguration(override -> override.apiCallAttemptTimeout(
-                                                bucket.connection().timeout(content.length()))),
-                                content.body()));
+                client -> client.uploadPart(
+                        part -> part.bucket(bucket.bucketName())
+                                .key(bucket.key(name))
+                                .uploadId(id)
+                                .partNumber(number)
+                                .contentMD5(content.md5())
+                                .overrideConfiguration(override -> override.apiCallAttemptTimeout(
+                                        bucket.connection().timeout(content.length()))),
+                        content.body()));
         parts.add(
                 CompletedPart.builder().partNumber(number).eTag(response.eTag()).build());
     }
@@ -90,14 +88,13 @@ final class S3Upload {
     }
 
     private String sendComplete(Optional<String> condition) {
-        return bucket.client()
-                .completeMultipartUpload(complete -> complete.bucket(bucket.bucketName())
+        return bucket.send(client -> client.completeMultipartUpload(complete -> complete.bucket(bucket.bucketName())
                         .key(bucket.key(name))
                         .uploadId(id)
                         .ifNoneMatch(condition.orElse(null))
                         .overrideConfiguration(override -> override.apiCallAttemptTimeout(
                                 bucket.connection().timeoutOfCompletion()))
-                        .multipartUpload(upload -> upload.parts(parts)))
+                        .multipartUpload(upload -> upload.parts(parts))))
                 .eTag();
     }
 

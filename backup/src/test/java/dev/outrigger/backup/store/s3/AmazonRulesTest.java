@@ -7,6 +7,7 @@ import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
@@ -76,7 +77,7 @@ class AmazonRulesTest {
 
     @Test
     void onlyWhatCanPassIsWaitedFor() throws Exception {
-        ObjectStore store = store();
+        ObjectStore store = ((PatientStore) store()).hurriedBy(() -> true);
         String refused =
                 "400 InvalidToken, 400 KMS.DisabledException, 400 InvalidArgument, 400 EntityTooLarge, 401 Unauthorized, "
                         + "403 AccountProblem, 405 MethodNotAllowed, 409 InvalidBucketState, 411 MissingContentLength, 301 PermanentRedirect";
@@ -239,7 +240,7 @@ class AmazonRulesTest {
             s3.setHeader(s3.keys(""), "x-amz-restore", "ongoing-request=\"true\"");
             assertThat(store.status(NAME).orElseThrow().archived()).isTrue();
             assertThat(failure(() -> store.read(NAME)).kind()).isEqualTo(Kind.ARCHIVED);
-            s3.answer("GetObject", Answer.error(503, "SlowDown"));
+            s3.answer("GetObject", Answer.error(503, "ServiceUnavailable"));
             assertThat(failure(() -> store.status(NAME)).kind()).isEqualTo(Kind.WAIT);
             s3.fault = call -> Optional.empty();
             s3.setHeader(s3.keys(""), "x-amz-restore", "ongoing-request=\"false\"");

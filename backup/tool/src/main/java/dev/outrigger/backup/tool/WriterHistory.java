@@ -89,6 +89,7 @@ final class WriterHistory {
     }
 
     private Optional<WriterHistoryEntry> readBackup(BackupId id) throws IOException {
+        listing.manifestBytes(id).ifPresent(bytes -> repository.manifests().expectLength(id, bytes));
         Long sequence = listing.index().get(id);
         return sequence == null ? readUnindexed(id) : readIndexed(id, sequence);
     }

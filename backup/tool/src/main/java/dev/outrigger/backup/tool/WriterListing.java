@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,10 @@ final class WriterListing {
     private static final int MAX_LIKELY_TOMBSTONES = 200;
 
     private final String writer;
-    private final Set<BackupId> manifests = new HashSet<>();
+
+    /** The length of each manifest or tombstone. */
+    private final Map<BackupId, Long> manifests = new HashMap<>();
+
     private final Set<BackupId> withData = new HashSet<>();
     private final Map<BackupId, Long> index = new HashMap<>();
     private final Set<BackupId> ofOtherWriters = new HashSet<>();
@@ -55,7 +59,7 @@ final class WriterListing {
 
     /** Returns the manifests that no index has. Those without data are most likely tombstones, so only the last of them are returned. */
     List<BackupId> unindexed() {
-        Map<Boolean, List<BackupId>> byData = manifests.stream()
+        Map<Boolean, List<BackupId>> byData = manifests.keySet().stream()
                 .filter(id -> !index.containsKey(id) && !ofOtherWriters.contains(id))
                 .sorted(Comparator.reverseOrder())
                 .collect(Collectors.partitioningBy(withData::contains));
@@ -70,7 +74,11 @@ final class WriterListing {
     }
 
     boolean hasManifest(BackupId id) {
-        return manifests.contains(id);
+        return manifests.containsKey(id);
+    }
+
+    Optional<Long> manifestBytes(BackupId id) {
+        return Optional.ofNullable(manifests.get(id));
     }
 
     boolean hasData(BackupId id) {
@@ -89,7 +97,7 @@ final class WriterListing {
         if (file instanceof DataFileName data) {
             withData.addAll(data.possibleIds());
         } else if (file instanceof RepositoryFileName.ManifestName manifest) {
-            manifests.add(manifest.id());
+            manifests.put(manifest.id(), bytes);
             largestManifestBytes = Math.max(largestManifestBytes, bytes);
         } else if (file instanceof WriterIndexEntry entry && entry.writer().equals(writer)) {
             index.merge(entry.id(), entry.sequence(), Math::max);

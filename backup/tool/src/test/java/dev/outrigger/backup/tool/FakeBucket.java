@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Serves a directory as the bucket {@code backups} on loopback, and records all requests. */
 final class FakeBucket implements AutoCloseable {
@@ -31,6 +33,15 @@ final class FakeBucket implements AutoCloseable {
 
     /** Runs before a GET looks for its object. */
     volatile Hook beforeGet = key -> {};
+
+    /** Further requests in the same second get 503 SlowDown, and are only counted. */
+    volatile int requestsPerSecond = Integer.MAX_VALUE;
+
+    final AtomicInteger throttled = new AtomicInteger();
+
+    // Used by the one thread of the server.
+    private long second;
+    private int requestsInSecond;
 
     private final Path root;
     private final HttpServer server;
@@ -54,6 +65,10 @@ final class FakeBucket implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
+            if (isOverLimit()) {
+                throttle(exchange);
+                return;
+            }
             methods.add(exchange.getRequestMethod());
             authorizations.add(exchange.getRequestHeaders().getFirst("Authorization"));
             String key = exchange.getRequestURI().getPath().replaceFirst("/backups/?", "");
@@ -85,6 +100,22 @@ final class FakeBucket implements AutoCloseable {
                 exchange.sendResponseHeaders(200, Files.size(file));
                 Files.copy(file, exchange.getResponseBody());
             }
+        }
+    }
+
+    private boolean isOverLimit() {
+        long now = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
+        requestsInSecond = now == second ? requestsInSecond + 1 : 1;
+        second = now;
+        return requestsInSecond > requestsPerSecond;
+    }
+
+    private void throttle(HttpExchange exchange) throws IOException {
+        throttled.incrementAndGet();
+        if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.sendResponseHeaders(503, -1);
+        } else {
+            send(exchange, 503, "<Error><Code>SlowDown</Code></Error>");
         }
     }
 
