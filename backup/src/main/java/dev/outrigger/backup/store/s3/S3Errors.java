@@ -65,6 +65,7 @@ final class S3Errors {
             "RequestTimeTooSkewed",
             "TokenRefreshRequired",
             "IDPCommunicationError",
+            "InvalidIdentityToken",
             // The next attempt begins a new upload.
             "NoSuchUpload");
 

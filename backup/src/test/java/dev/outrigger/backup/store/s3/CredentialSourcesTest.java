@@ -293,6 +293,14 @@ class CredentialSourcesTest {
     }
 
     @Test
+    void aJobWaitsWhileStsRefusesTheToken() throws IOException {
+        aws.webIdentity();
+        s3.fault = call -> Optional.of(ofSts(400, "InvalidIdentityToken"));
+
+        assertThat(failure().isPermanent()).isFalse();
+    }
+
+    @Test
     void aMissingTokenOfAWebIdentityIsNamed() throws IOException {
         aws.webIdentity();
         Files.delete(home.resolve("token"));
