@@ -387,7 +387,8 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Accepts a store that has no conditional writes. Some object stores lack them.
+     * Accepts a store that has no conditional writes. Some object stores lack them, and so does a directory whose file
+     * system has no hard links.
      *
      * <p>Default: such a store is refused.
      *
