@@ -124,6 +124,15 @@ class CopyWithLowerSettingsTest {
     }
 
     @Test
+    void theAdviceForAForgottenSettingSaysThatNoneMustWait() throws Exception {
+        runTheOriginal("keep-last=4");
+        startACopy("");
+        restore();
+
+        assertThat(host.operator.upkeep()).contains("started without backup-keep-last", "recorded only 7 days after");
+    }
+
+    @Test
     void theValueInTheCodeOfTheHostCountsAsTheOriginals() throws Exception {
         ofHost = ofHost.keepLast(3);
         runTheOriginal("");

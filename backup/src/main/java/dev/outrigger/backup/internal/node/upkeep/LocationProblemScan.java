@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
@@ -153,13 +154,20 @@ final class LocationProblemScan {
                         "This node was started without " + key + ", so the recorded value " + each.recorded()
                                 + " goes on keeping backups at " + location,
                         "Start the node with " + key + "=" + each.recorded() + " again, or " + ifRemoved(each)
-                                + furtherRemedy));
+                                + furtherRemedy + unlessCopy()));
             }
         } catch (UnreadableKeepRecordException e) {
             found.add(new UpkeepProblem(
                     Sentences.join("Retention deletes nothing at " + location, String.valueOf(e.getMessage())),
                     UnreadableKeepRecordException.REMEDY));
         }
+    }
+
+    private String unlessCopy() {
+        return context.ownership().recentAdoption(location).isPresent()
+                ? ". A lower value or none is recorded only " + RecentAdoption.PERIOD.toDays()
+                        + " days after this node's restore, since it may be a copy"
+                : "";
     }
 
     /** Returns the advice for a setting that was removed on purpose. {@code none} also removes the host's value, which the operator may rely on. */
