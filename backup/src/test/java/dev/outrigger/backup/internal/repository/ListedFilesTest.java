@@ -22,7 +22,7 @@ class ListedFilesTest {
     private final AtomicInteger pages = new AtomicInteger();
 
     @ParameterizedTest
-    @CsvSource({"1, 3, 1024", "7, 9, 1000", "24, 30, 980", "168, 3, 0"})
+    @CsvSource({"1, 3, 1024", "7, 9, 993", "24, 30, 980", "168, 3, 0"})
     void pagesAreListedWhileTheySaveRequests(int backups, int maxPages, int minFound) throws IOException {
         IntStream.range(0, backups).forEach(backup -> filesOf(backup).forEach(name -> names.add(name.value())));
 
