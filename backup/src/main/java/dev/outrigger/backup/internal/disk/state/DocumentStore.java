@@ -105,11 +105,24 @@ public final class DocumentStore<D> implements AutoCloseable {
                                         + " is in use by another process, or by another node in this one. Stop that one, or give each node its own state directory."));
         DocumentStore<D> store = new DocumentStore<>(absolute, format, lock);
         try {
+            forceLockFile(absolute);
             store.readAll();
             return store;
         } catch (IOException | RuntimeException | Error e) {
             lock.close();
             throw e;
+        }
+    }
+
+    /**
+     * Makes the lock file survive a power cut, since a directory without files counts as new at the next start. A failure does not end the start,
+     * which must work on a full disk.
+     */
+    private static void forceLockFile(Path directory) {
+        try {
+            DurableFile.forceDirectory(directory);
+        } catch (IOException e) {
+            LOG.debug("{} cannot be forced to the disk now; the first document does that", directory, e);
         }
     }
 
