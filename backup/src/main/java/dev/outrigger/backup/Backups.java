@@ -46,7 +46,6 @@ import dev.outrigger.backup.internal.node.http.RestoreRoutes;
 import dev.outrigger.backup.internal.node.http.RetentionRoute;
 import dev.outrigger.backup.internal.node.upkeep.UpkeepCheck;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
-import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementCheck;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
@@ -193,7 +192,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
         this.services =
-                JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::askMembers, () -> names);
+                JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::topology, () -> names);
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
@@ -253,8 +252,8 @@ public final class Backups implements Extension, AutoCloseable {
         return services.backup().ownership();
     }
 
-    private NewClusterQuery.Answers askMembers() {
-        return topology.otherMembers().ask();
+    private Topology topology() {
+        return topology;
     }
 
     private void addTaskTypes(TaskOptions options, boolean clearAllowed) {
@@ -286,11 +285,7 @@ public final class Backups implements Extension, AutoCloseable {
         return clearAllowed && refusal.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClearTextGuard(
-                        new RestoredBackupFinder(
-                                search,
-                                queue,
-                                services.toolRestores(),
-                                ownership()),
+                        new RestoredBackupFinder(search, queue, services.toolRestores(), ownership()),
                         services.repositories(),
                         refusal));
     }

@@ -21,8 +21,8 @@ import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.operation.replacement.EmptiedDataDetector;
 import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
-import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
+import dev.outrigger.backup.internal.operation.replacement.ShardLossDetector;
 import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
@@ -48,20 +48,30 @@ final class JobServicesFactory {
 
     private JobServicesFactory() {}
 
-    /** Creates the services. Reads the job history, so that metrics and known damage are available before the first request. */
+    /**
+     * Creates the services. Reads the job history, so that metrics and known damage are available before the first request.
+     *
+     * @param created returns the topology, which exists only after the services
+     */
     static JobServices services(
             BackupsBuilder settings,
             ObjectStoreFactory stores,
             JobStateStores jobStores,
             TaskQueue queue,
             Topology.Factory topology,
-            NewClusterQuery members,
+            Supplier<Topology> created,
             Supplier<LibraryNames> names) {
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
         LineageTracker tracker = LineageTracker.open(
-                settings.stateDirectory, jobStores.replacement(), locations, settings.clock);
-        BackupContext backup = backupContext(settings, names, tracker);
+                settings.stateDirectory,
+                jobStores.replacement(),
+                locations,
+                settings.placement.isPresent(),
+                settings.clock);
+        SharedLineage sharedLineage = new SharedLineage(
+                tracker, () -> created.get().otherMembers().ask(), settings.placement.map(any -> jobStores.plans()));
+        BackupContext backup = backupContext(settings, names, sharedLineage.ownership());
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         DamageRecordMigration legacyDamage = new DamageRecordMigration(backup);
@@ -85,9 +95,13 @@ final class JobServicesFactory {
                 new DamageReporter(backup, repositories, metrics),
                 new TestRestorePreemption(),
                 backup.knownFiles());
-        SharedLineage sharedLineage = new SharedLineage(tracker, members, settings.placement.map(any -> jobStores.plans()));
-        ReplacementService replacement =
-                new ReplacementService(tracker, sharedLineage, backup, repositories, locations, settings::isOnlyRead);
+        ShardLossDetector detector = new ShardLossDetector(
+                tracker,
+                sharedLineage,
+                settings.placement,
+                members -> created.get().newMembers().ask(members));
+        ReplacementService replacement = new ReplacementService(
+                tracker, sharedLineage, detector, backup, repositories, locations, settings::isOnlyRead);
         return new JobServices(
                 backup,
                 restore,

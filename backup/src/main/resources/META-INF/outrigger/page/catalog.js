@@ -48,7 +48,7 @@ import { ago, bytes, dateTime } from './text.js';
  * @property {string[]} [locations_below] those that have backups, if the list is empty
  * @property {boolean} [locations_below_complete]
  * @property {string} writer that of this node
- * @property {{ message: string, since: string, backups: Suggestion[], unreadable: number, new_data?: boolean }} [replacement]
+ * @property {{ message: string, since: string, backups: Suggestion[], unreadable: number, new_data?: boolean, lost_tables?: string[] }} [replacement]
  * @property {string | null} next_backup_at
  * @property {string} [next_backup_local]
  * @property {boolean} [paused]

@@ -32,14 +32,15 @@ export function replacementNotice(state) {
     const replacement = state.backups?.replacement;
     const named = state.backups?.backups.filter(backup => replacement?.backups.some(each => isSame(each, backup))) ?? [];
     return replacement && h('section', { id: 'replacement', class: 'callout advice', 'aria-labelledby': 'replacement-title' },
-        h('h2', { id: 'replacement-title' }, replacement.new_data === false ? 'Backups of other data found' : 'Older backups found'),
-        h('p', {}, replacement.new_data === false
+        h('h2', { id: 'replacement-title' }, replacement.lost_tables ? 'Shards may be lost'
+            : replacement.new_data === false ? 'Backups of other data found' : 'Older backups found'),
+        replacement.lost_tables ? h('p', {}, replacement.message) : h('p', {}, replacement.new_data === false
             ? 'A copy of this node makes backups under its name, or this node runs on other data than before. Stop such a copy, or give it another name.'
             : `This node started with a new disk or an empty directory ${ago(replacement.since)}.`,
             replacement.backups.length > 0 && ' If data is missing, restore from:'),
         h('ul', {}, replacement.backups.map(backup => suggestion(backup, state.backups))),
         replacement.unreadable > 0 && h('p', {}, `The node cannot read ${count(replacement.unreadable, 'backup')}. Check that it has the right signing key.`),
-        replacement.backups.length > 1 && h('details', { id: 'which-backup' },
+        replacement.backups.length > 1 && !replacement.lost_tables && h('details', { id: 'which-backup' },
             h('summary', {}, 'Which one, and in what order?'),
             h('p', {}, replacement.message)),
         missingKey(named, named.length > 1 ? named.filter(backup => backup.key_missing).map(backup => backup.backup_id).join(', ') : 'this backup'),
@@ -114,7 +115,8 @@ function lastGood(catalog) {
     const { backups, latest_failure: failure, latest_failure_at: at } = catalog;
     const attempt = failure ? `The latest backup (${ago(at)}) ${failure}` : '';
     if (catalog.replacement) {
-        const doubt = catalog.replacement.new_data === false ? 'Some backups under this node’s name have other data.' : 'Backups of this node’s new disk may be empty.';
+        const doubt = catalog.replacement.lost_tables ? 'Later backups of the lost shards may be empty.'
+            : catalog.replacement.new_data === false ? 'Some backups under this node’s name have other data.' : 'Backups of this node’s new disk may be empty.';
         return ['Uncertain', `${doubt} ${attempt}`, ALL];
     }
     const good = backups.filter(backup => backup.status === 'completed');

@@ -151,6 +151,16 @@ class ClusterReplacementTest {
     }
 
     @Test
+    void aMemberThatLeadsNoShardListsNoBackupAsForeign() {
+        cluster.leaders.put(2, "n1");
+        backUp("n1", "second");
+
+        assertThat(cluster.node("n3").get("/backups?location=" + TEST_LOCATION))
+                .contains("\"second\"")
+                .doesNotContain("replacement notice");
+    }
+
+    @Test
     void aMemberTakesNothingFromAnEntryOfALaterVersion() throws Exception {
         RestoreId entry = new RestoreId("clock-lineage");
         String later = new String(cluster.plans.read(entry).orElseThrow().content(), UTF_8)

@@ -71,7 +71,8 @@ class RecentAdoptionTest {
         assertThat(adoption()).contains(adopted);
 
         host.restart();
-        node.clock.advance(Duration.between(node.clock.instant(), adopted.endsAt().orElseThrow().minusSeconds(1)));
+        node.clock.advance(Duration.between(
+                node.clock.instant(), adopted.endsAt().orElseThrow().minusSeconds(1)));
         assertThat(adoption()).contains(adopted);
         node.clock.advance(Duration.ofSeconds(1));
         assertThat(adoption()).isEmpty();

@@ -37,11 +37,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /**
  * Three nodes with their own sidecars and threads. They call each other's routes without a network. Backups are in memory. All nodes share
- * one plan store and one clock, and every node has every shard.
+ * one plan store and one clock, and every node has every shard unless {@link #replicas} names its members.
  *
  * <pre>
  *   lower: shard 0 led by n1, 1 by n2        upper: shard 2 led by n3
@@ -60,6 +61,7 @@ final class TestCluster implements AutoCloseable {
     final MemoryPlanStore plans = new MemoryPlanStore();
     final ManualClock clock = new ManualClock();
     final Map<Integer, String> leaders = new ConcurrentHashMap<>(Map.of(0, "n1", 1, "n2", 2, "n3"));
+    final Map<Integer, Set<String>> replicas = new ConcurrentHashMap<>();
     final Map<String, Node> nodes = new LinkedHashMap<>();
     final Set<String> members = ConcurrentHashMap.newKeySet();
     private final Path directory;
@@ -221,7 +223,9 @@ final class TestCluster implements AutoCloseable {
 
         @Override
         public Set<NodeAddress> replicas(TableName table, int shard) {
-            return members().keySet();
+            return replicas.getOrDefault(shard, members).stream()
+                    .map(NodeAddress::new)
+                    .collect(Collectors.toSet());
         }
     }
 

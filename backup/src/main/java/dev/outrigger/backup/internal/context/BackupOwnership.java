@@ -5,7 +5,7 @@ import dev.outrigger.backup.store.Location;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Tells which backups of a node's writer belong to the node's present data. Safe for use by many threads, and never asks a store. */
+/** Tells which backups of a node's writer belong to the node's present data. Safe for use by many threads, and never asks the store of backups. */
 @FunctionalInterface
 public interface BackupOwnership {
 
@@ -39,5 +39,13 @@ public interface BackupOwnership {
     /** Returns the adoption at a location that a restore has made in the last 7 days, or may still make. */
     default Optional<RecentAdoption> recentAdoption(Location location) {
         return Optional.empty();
+    }
+
+    /** Learns what the other members of a cluster have made. Call it before a backup is taken for foreign. May block. */
+    default void refresh() {}
+
+    /** Returns the stamp that a backup commits with. In a cluster, a member may have found lost shards since the backup began. May block. */
+    default LineageStamp atCommit(LineageStamp stamp, Location location) {
+        return stamp;
     }
 }

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
 import dev.outrigger.backup.internal.node.http.JobResponse;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
+import dev.outrigger.backup.internal.operation.replacement.NewMemberQuery;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
@@ -58,6 +59,10 @@ public interface Topology {
     /** Returns the other members of the cluster. */
     default NewClusterQuery otherMembers() {
         return NewClusterQuery.NONE;
+    }
+
+    default NewMemberQuery newMembers() {
+        return NewMemberQuery.NONE;
     }
 
     /** Tells whether the search for older backups may begin as soon as the jobs start. A member must first meet the others. */

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param entries the number of files in the archive
  * @param node the node that wrote the archive
  * @param pieces present if the backup is incremental
+ * @param replicas the members that had the shard; empty on a single node, and in backups of earlier versions
  */
 public record ManifestShard(
         int id,
@@ -30,7 +31,8 @@ public record ManifestShard(
         long rawBytes,
         long entries,
         String node,
-        Optional<ShardPieces> pieces) {
+        Optional<ShardPieces> pieces,
+        Optional<ReplicaDigest> replicas) {
 
     /** @throws IllegalArgumentException if a number is negative */
     public ManifestShard {
@@ -39,6 +41,22 @@ public record ManifestShard(
             throw new IllegalArgumentException(
                     "shard: " + id + ", " + rawBytes + " bytes, " + entries + " entries (expected: >= 0)");
         }
+    }
+
+    /** Creates an entry that names no replicas. */
+    public ManifestShard(
+            int id,
+            Optional<String> name,
+            BackupFile file,
+            long rawBytes,
+            long entries,
+            String node,
+            Optional<ShardPieces> pieces) {
+        this(id, name, file, rawBytes, entries, node, pieces, Optional.empty());
+    }
+
+    public ManifestShard withReplicas(ReplicaDigest digest) {
+        return new ManifestShard(id, name, file, rawBytes, entries, node, pieces, Optional.of(digest));
     }
 
     /** Returns the shard as messages name it: {@code 7}, or {@code 7 (orders-3)}. */
@@ -74,6 +92,7 @@ public record ManifestShard(
         name.ifPresent(text -> json.field("name", text));
         file.write(json);
         json.field("raw_bytes", rawBytes).field("entries", entries).field("node", node);
+        replicas.ifPresent(digest -> json.field("replicas", digest.hex()));
         pieces.ifPresent(known -> known.write(json));
     }
 
@@ -93,6 +112,7 @@ public record ManifestShard(
                 json.longValue("raw_bytes"),
                 json.longValue("entries"),
                 json.string("node"),
-                series.map(known -> ShardPieces.read(json, known)));
+                series.map(known -> ShardPieces.read(json, known)),
+                json.optionalString("replicas").map(ReplicaDigest::new));
     }
 }

@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.node.cluster.restore.ReconcilerThread;
 import dev.outrigger.backup.internal.node.http.JobResponse;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
+import dev.outrigger.backup.internal.operation.replacement.NewMemberQuery;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.store.Location;
@@ -51,6 +52,7 @@ public final class ClusterTopology implements Topology {
     private final ClusterRestores restores;
     private final ShardBackupHandler shardHandler;
     private final HttpMemberClient members;
+    private final ReplacementQuery replacementQuery;
     private final ReconcilerThread reconcilerThread;
     private final RepeatingThread latestSharing;
 
@@ -65,6 +67,7 @@ public final class ClusterTopology implements Topology {
                 services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
         this.members = new HttpMemberClient(
                 cluster, services.queue(), shardHandler, services.backup().names());
+        this.replacementQuery = new ReplacementQuery(cluster, services.backup().names());
         this.restores = new ClusterRestores(
                 services,
                 placement,
@@ -133,7 +136,12 @@ public final class ClusterTopology implements Topology {
 
     @Override
     public NewClusterQuery otherMembers() {
-        return members::replacements;
+        return replacementQuery::states;
+    }
+
+    @Override
+    public NewMemberQuery newMembers() {
+        return replacementQuery::newMembers;
     }
 
     @Override
@@ -146,7 +154,7 @@ public final class ClusterTopology implements Topology {
     /** Restore tasks only follow a restore. Several run at a time, so that none delays another. */
     @Override
     public void open(TaskOptions options) {
-        ShardTask shardTask = new ShardTask(services, shardHandler, testRestore);
+        ShardTask shardTask = new ShardTask(services, shardHandler, testRestore, placement);
         services.queue().addType(ShardTask.TYPE, options, shardTask);
         services.queue().addType(ShardTask.TEST_RESTORE_TYPE, options, shardTask);
         services.queue()
@@ -160,6 +168,7 @@ public final class ClusterTopology implements Topology {
     @Override
     public List<Route> routes(JobResponse jobResponse, SidecarContext sidecar) {
         members.adminPrefix(sidecar.adminPrefix());
+        replacementQuery.adminPrefix(sidecar.adminPrefix());
         return ShardBackupRoutes.of(
                 () -> EncryptionQuery.answer(wantsEncryption(), services.queue()), shardHandler, jobResponse, sidecar);
     }

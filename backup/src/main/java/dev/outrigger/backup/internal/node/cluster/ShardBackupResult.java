@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The result of a request for shards.
@@ -130,6 +131,15 @@ public record ShardBackupResult(
                 .equals(request.shards().stream().sorted().toList())) {
             throw new IllegalArgumentException("the shards are not those that were requested");
         }
+    }
+
+    /** Changes what the manifest says of each shard. */
+    ShardBackupResult withEntries(UnaryOperator<ManifestShard> change) {
+        List<WrittenShard> changed = shards.stream()
+                .map(shard -> new WrittenShard(
+                        change.apply(shard.entry()), shard.description(), shard.stored(), shard.snapshotAt()))
+                .toList();
+        return new ShardBackupResult(table, changed, notLed, opened, statistics, explanations);
     }
 
     /**

@@ -4,6 +4,8 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ReplicaDigest;
 import dev.outrigger.backup.internal.job.JobAttempt;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.TaskJobControl;
@@ -13,7 +15,9 @@ import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
@@ -22,6 +26,7 @@ import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskResult;
+import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -44,12 +49,18 @@ public final class ShardTask implements TaskHandler {
     private final JobServices services;
     private final ShardBackupHandler shardHandler;
     private final MemberTestRestore testRestore;
+    private final ShardPlacement placement;
     private final SnapshotSpaceLimit space;
 
-    ShardTask(JobServices services, ShardBackupHandler shardHandler, MemberTestRestore testRestore) {
+    ShardTask(
+            JobServices services,
+            ShardBackupHandler shardHandler,
+            MemberTestRestore testRestore,
+            ShardPlacement placement) {
         this.services = services;
         this.shardHandler = shardHandler;
         this.testRestore = testRestore;
+        this.placement = placement;
         this.space = new SnapshotSpaceLimit(
                 services.restore().target()::usableBytes, services.backup().ticker());
     }
@@ -101,18 +112,31 @@ public final class ShardTask implements TaskHandler {
         if (refusal.isPresent()) {
             throw new BackupConflictException(refusal.get());
         }
+        // Does not retry, because this call holds a lock that routes and health checks need.
+        services.replacement().beforeShards(repository.retrying(Retries.NONE), request.table(), request.shards());
         AlreadyWrittenShards earlier = AlreadyWrittenShards.of(services.queue().tasks(TYPE), request);
         AssignedShardBackup backup = new AssignedShardBackup(
                 services.backup(), request, repository, control, earlier, shardHandler.lastLock());
         SnapshotSpaceLimit.Share share = space.newShare(() -> {});
         Retries.Condition limit = share.begin(context.task().id(), control);
         try (limit) {
-            return backup.run(share);
+            return backup.run(share).withEntries(shard -> withReplicas(request.table(), shard));
         } catch (Exception e) {
             save(context, request, backup.written());
             throw e;
         } finally {
             share.leave();
+        }
+    }
+
+    /** Notes who has the shard, so that a member can later tell a lost shard from one that has moved. The backup is good without that. */
+    private ManifestShard withReplicas(TableName table, ManifestShard shard) {
+        try {
+            return shard.withReplicas(
+                    ReplicaDigest.of(HttpMemberClient.callHost(() -> placement.replicas(table, shard.id()))));
+        } catch (IOException e) {
+            LOG.debug("The replicas of shard {} of table {} are unknown", shard.id(), table, e);
+            return shard;
         }
     }
 

@@ -41,14 +41,18 @@ public final class ReplacementRoutes {
                             .field("tables", JsonSchema.listOf(JsonSchema.string()))))
             .field("more_writers", JsonSchema.integer())
             .field("unreadable", JsonSchema.integer())
-            .field("new_data", JsonSchema.bool());
+            .field("new_data", JsonSchema.bool())
+            .optional("lost_tables", JsonSchema.listOf(JsonSchema.string()));
 
     private static final Operation GET = Operation.of(BackupRoutes.TAG)
             .responses(
                     200,
-                    "The replacement notice, or null. The field state is for the other members of a cluster.",
+                    "The replacement notice, or null. The fields state and new_member are for the other members of a cluster.",
                     Response.JSON,
-                    JsonSchema.object().field("replacement", NOTICE.nullable()).field("state", JsonSchema.any()));
+                    JsonSchema.object()
+                            .field("replacement", NOTICE.nullable())
+                            .field("state", JsonSchema.any())
+                            .optional("new_member", JsonSchema.any()));
 
     private static final Operation DELETE = Operation.of(BackupRoutes.TAG)
             .responses(
@@ -91,13 +95,7 @@ public final class ReplacementRoutes {
                         .handledBy(request -> {
                             request.notes().periodic(); // The members of a cluster ask each other.
                             return Response.json(
-                                    200,
-                                    JsonWriter.object(json -> json.optionalObject(
-                                                    "replacement", notice.get(), (fields, found) -> found.write(fields))
-                                            .optionalObject(
-                                                    "state",
-                                                    replacement.state(),
-                                                    (fields, state) -> state.write(fields))));
+                                    200, JsonWriter.object(json -> write(json, replacement, notice.get())));
                         }),
                 Route.writing(Method.DELETE, path)
                         .summary(
@@ -108,5 +106,11 @@ public final class ReplacementRoutes {
                             replacement.dismiss();
                             return Response.empty(204);
                         })));
+    }
+
+    private static void write(JsonWriter json, ReplacementService replacement, Optional<ReplacementNotice> notice) {
+        json.optionalObject("replacement", notice, (fields, found) -> found.write(fields))
+                .optionalObject("state", replacement.state(), (fields, state) -> state.write(fields));
+        replacement.newMember().ifPresent(member -> json.object("new_member", member::write));
     }
 }

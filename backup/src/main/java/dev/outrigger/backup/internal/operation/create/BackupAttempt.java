@@ -320,7 +320,11 @@ public final class BackupAttempt {
         return new Manifest(
                 request.id(),
                 request.requestedAt(),
-                Optional.of(new BackupOrigin(context.writer(), sequence, request.rule(), stamp)),
+                Optional.of(new BackupOrigin(
+                        context.writer(),
+                        sequence,
+                        request.rule(),
+                        stamp.map(begun -> context.ownership().atCommit(begun, request.location())))),
                 context.product(),
                 request.token(),
                 complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,

@@ -11,20 +11,16 @@ import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests.State;
 import dev.outrigger.backup.internal.repository.retention.Holds;
-import dev.outrigger.backup.internal.repository.retention.WriterBackups;
-import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 
 /**
  * Compares the backups of the node's writer at one location with the node's present data.
@@ -33,7 +29,7 @@ import java.util.stream.Collectors;
  *   read the backups ──► foreign ones: notice and hold ──► judge restores ──► adopt ──► none is foreign: the notice ends
  * </pre>
  *
- * <p>This class sends the requests, and {@link ScannedBackups} decides.
+ * <p>This class sends the requests, and {@link ScannedBackups} decides. In a cluster, a scan also handles each {@link ShardLoss}.
  *
  * <p>Each step can be repeated, so the next scan continues after a crash or an outage. Safe for use by many threads, of which one at a time scans.
  * Otherwise one could place a hold again after another has recorded the restore in it.
@@ -48,6 +44,8 @@ final class ForeignBackupScan {
     private final LineageTracker tracker;
     private final SharedLineage sharedLineage;
     private final RecordedRestoreResolver resolver;
+    private final ShardLossDetector detector;
+    private final ShardLossHolds lossHolds;
     private final Lock lock = new ReentrantLock();
 
     /** Guarded by the lock. */
@@ -61,19 +59,26 @@ final class ForeignBackupScan {
             BackupContext context,
             LineageTracker tracker,
             SharedLineage sharedLineage,
-            RecordedRestoreResolver resolver) {
+            RecordedRestoreResolver resolver,
+            ShardLossDetector detector) {
         this.location = location;
         this.onlyRead = onlyRead;
         this.context = context;
         this.tracker = tracker;
         this.sharedLineage = sharedLineage;
         this.resolver = resolver;
+        this.detector = detector;
+        this.lossHolds = new ShardLossHolds(location, onlyRead, context, tracker, sharedLineage);
         this.indexCache = new WriterIndexCache(context.writer());
     }
 
     /** Returns the backups that the notice names, as of the last scan. Does not block. */
     List<SuggestedBackup> toRestore() {
         return toRestore;
+    }
+
+    ShardLossHolds lossHolds() {
+        return lossHolds;
     }
 
     /**
@@ -104,6 +109,7 @@ final class ForeignBackupScan {
 
     private List<BackupEntry> scan(BackupRepository repository) throws IOException {
         ScannedBackups backups = new ScannedBackups(location, onlyRead, read(repository), tracker);
+        tracker.lastBackupFound(location, onlyRead ? 0 : backups.lastSequence());
         // Ask the members only after reading the backups, since a member shares its stamp before it writes the backup.
         if (backups.needsMembers() && !sharedLineage.exchange() && !backups.hasOlder()) {
             return backups.all(); // Other members may have made them.
@@ -115,6 +121,7 @@ final class ForeignBackupScan {
         } catch (StoreException e) {
             notHeld = Optional.of(e); // A store that refuses writes must not keep a restored node waiting.
         }
+        detector.compare(repository, backups);
         List<BackupEntry> restored = resolver.judge(repository, backups.all());
         Optional<PendingAdoption> adoption = tracker.state().adoption(location);
         if (adoption.isPresent()) {
@@ -123,6 +130,7 @@ final class ForeignBackupScan {
         } else if (notHeld.isPresent()) {
             throw notHeld.get();
         }
+        lossHolds.update(repository, backups);
         tracker.scanEnded(location, backups.all());
         return backups.all();
     }
@@ -162,7 +170,7 @@ final class ForeignBackupScan {
             return;
         }
         LostNodeBackups lost = LostNodeBackups.read(repository, context.writer(), foreign);
-        toRestore = lost.toRestore(damaged(repository, foreign));
+        toRestore = lost.toRestore(repository);
         NoticeCause cause =
                 backups.noticeCause(foreign, unreadable, lost.needed(any -> true), before.flatMap(NoticeCause::hold));
         tracker.noticeRaised(cause);
@@ -194,17 +202,6 @@ final class ForeignBackupScan {
                 && Holds.read(repository, context.writer()).readOpen().contains(hold.get());
     }
 
-    private static Set<BackupId> damaged(BackupRepository repository, List<BackupEntry> foreign) throws IOException {
-        return repository
-                .verifications()
-                .of(foreign.stream().map(BackupEntry::id).collect(Collectors.toSet()))
-                .entrySet()
-                .stream()
-                .filter(results -> results.getValue().isDamaged())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-    }
-
     /** Ends the notice if its backup was deleted, or another member has adopted it. A backup that is merely absent may come back with its mount. */
     private void endIfSettled(BackupRepository repository, ScannedBackups backups, NoticeCause cause)
             throws IOException {
@@ -213,7 +210,8 @@ final class ForeignBackupScan {
         }
         Optional<Long> hold = backups.holdEndingWith(cause);
         if (isOpen(repository, hold)) {
-            closeHolds(repository, backups.firstHoldEndingWith(cause, hold.orElseThrow()), backups.tables());
+            Holds.recordRestore(
+                    context, repository, backups.firstHoldEndingWith(cause, hold.orElseThrow()), backups.tables());
         }
         tracker.noticeEnded(location);
     }
@@ -236,7 +234,7 @@ final class ForeignBackupScan {
             }
             Optional<Long> first = backups.firstHoldClosedBy(restored, adopted);
             if (first.isPresent()) {
-                closeHolds(repository, first.get(), adoption.restored());
+                Holds.recordRestore(context, repository, first.get(), adoption.restored());
             }
         } else if (!onlyRead) {
             releaseHolds(repository, backups);
@@ -259,18 +257,6 @@ final class ForeignBackupScan {
         Optional<ScannedBackups.Range> interim = backups.interimAfterDismissal();
         if (interim.isPresent()) {
             holds.addInterim(interim.get().first(), interim.get().last());
-        }
-    }
-
-    /** Makes the holds whose sequence number is at least {@code from} expire with the next backup of their tables. */
-    private void closeHolds(BackupRepository repository, long from, Set<TableName> tables) throws IOException {
-        Holds holds = Holds.read(repository, context.writer());
-        try {
-            if (!holds.sequences().isEmpty()) {
-                holds.restored(from, tables, new WriterBackups(context, repository, context.writer()).read());
-            }
-        } catch (BadManifestException e) {
-            LOG.debug("The holds at {} stay, since a manifest cannot be read", location, e);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +28,13 @@ import java.util.stream.Stream;
  *
  * @param unstampedFrom backups without a stamp belong to the data if they are not older than this
  * @param restoreAdoption empty unless a restore has adopted foreign backups
+ * @param shardLosses the oldest first
  */
-record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<RestoreAdoption> restoreAdoption) {
+record Lineage(
+        Map<String, Numbers> processes,
+        Instant unstampedFrom,
+        Optional<RestoreAdoption> restoreAdoption,
+        List<ShardLoss> shardLosses) {
 
     /** Above this number, processes with no backup seen for {@link #MIN_MEMORY} are forgotten. At worst, that raises a needless notice. */
     static final int MAX_PROCESSES = 1_000;
@@ -36,6 +43,7 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<R
 
     Lineage {
         processes = Map.copyOf(processes);
+        shardLosses = List.copyOf(shardLosses);
     }
 
     /**
@@ -63,11 +71,11 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<R
 
     /** Returns the lineage of data that has no backup with a stamp. */
     static Lineage from(Instant unstampedFrom) {
-        return new Lineage(Map.of(), unstampedFrom, Optional.empty());
+        return new Lineage(Map.of(), unstampedFrom, Optional.empty(), List.of());
     }
 
     private Lineage withProcesses(Map<String, Numbers> more) {
-        return merge(new Lineage(more, unstampedFrom, Optional.empty()));
+        return merge(new Lineage(more, unstampedFrom, Optional.empty(), List.of()));
     }
 
     Standing standing(Optional<LineageStamp> stamped, Instant time, boolean hasNotice) {
@@ -87,6 +95,37 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<R
             return hasNotice ? Standing.FROZEN : Standing.DISMISSED;
         }
         return Standing.FOREIGN;
+    }
+
+    /** Tells whether the data has made a backup itself, and not only adopted it. */
+    boolean hasMade(LineageStamp stamp) {
+        return stamp.number() < next(stamp.process());
+    }
+
+    /** Returns the losses of shards that the replacement notice names. */
+    List<ShardLoss> openLosses() {
+        return shardLosses.stream().filter(ShardLoss::isOpen).toList();
+    }
+
+    /** Marks the stamp of a backup as one that may have empty shards, while the notice names a loss. */
+    LineageStamp markIfShardsLost(LineageStamp stamp, Location location) {
+        List<ShardLoss> open = openLosses();
+        boolean isHeld = stamp.held()
+                || open.stream().anyMatch(loss -> loss.hold(location).isPresent());
+        return open.isEmpty()
+                ? stamp
+                : new LineageStamp(
+                        stamp.process(), stamp.number(), stamp.seen(), stamp.ofAllTables(), Doubt.NEW_DATA, isHeld);
+    }
+
+    /** Adds losses, or what has become known of them. */
+    Lineage withLosses(List<ShardLoss> losses) {
+        return merge(new Lineage(Map.of(), unstampedFrom, Optional.empty(), losses));
+    }
+
+    /** Changes the losses that the notice names. */
+    Lineage withOpenLosses(UnaryOperator<ShardLoss> change) {
+        return withLosses(openLosses().stream().map(change).toList());
     }
 
     /** Returns the number for the next stamp of a process. */
@@ -115,7 +154,8 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<R
                 .map(BackupEntry::time)
                 .min(Comparator.naturalOrder())
                 .orElse(unstampedFrom);
-        return merge(new Lineage(adopted, oldest, byRestore ? RestoreAdoption.of(backups, now) : Optional.empty()));
+        return merge(new Lineage(
+                adopted, oldest, byRestore ? RestoreAdoption.of(backups, now) : Optional.empty(), List.of()));
     }
 
     /** Keeps the processes of some backups from being forgotten. */
@@ -143,7 +183,8 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<R
                 all,
                 Collections.min(List.of(unstampedFrom, other.unstampedFrom)),
                 Stream.concat(restoreAdoption.stream(), other.restoreAdoption.stream())
-                        .reduce(RestoreAdoption::merge));
+                        .reduce(RestoreAdoption::merge),
+                ShardLoss.merge(shardLosses, other.shardLosses));
     }
 
     private static Instant lastSeen(Map<String, Numbers> processes) {
@@ -164,6 +205,9 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<R
                                 .field("dismissed", process.getValue().dismissed())
                                 .field("seen_on", process.getValue().seenOn()));
         restoreAdoption.ifPresent(adoption -> json.object("restore_adoption", adoption::write));
+        if (!shardLosses.isEmpty()) {
+            json.objects("shard_losses", shardLosses, (fields, loss) -> loss.write(fields));
+        }
     }
 
     static Lineage read(JsonObject json) {
@@ -180,6 +224,9 @@ record Lineage(Map<String, Numbers> processes, Instant unstampedFrom, Optional<R
         return new Lineage(
                 processes,
                 Instant.parse(json.string("unstamped_from")),
-                json.optionalObject("restore_adoption").map(RestoreAdoption::read));
+                json.optionalObject("restore_adoption").map(RestoreAdoption::read),
+                json.optionalObjects("shard_losses").orElse(List.of()).stream()
+                        .map(ShardLoss::read)
+                        .toList());
     }
 }

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * @param wasEmptied whether the data is new because the data directory was empty, while the state directory had survived
  * @param filled the tables in directories that had files when the node last looked, and were not dropped
  * @param recordedRestores the oldest first. No table is in two of them
+ * @param newMember present while this member of a cluster does not know whether its shards have survived
  */
 record LineageState(
         Lineage lineage,
@@ -34,7 +35,8 @@ record LineageState(
         Set<TableName> filled,
         Map<Location, NoticeCause> noticeCauses,
         Map<Location, PendingAdoption> adoptions,
-        List<RecordedRestore> recordedRestores) {
+        List<RecordedRestore> recordedRestores,
+        Optional<NewMember> newMember) {
 
     private static final int FORMAT_VERSION = 1;
 
@@ -46,47 +48,58 @@ record LineageState(
     }
 
     static LineageState of(Lineage lineage, boolean wasEmptied) {
-        return new LineageState(lineage, Instant.EPOCH, wasEmptied, Set.of(), Map.of(), Map.of(), List.of());
+        return new LineageState(
+                lineage, Instant.EPOCH, wasEmptied, Set.of(), Map.of(), Map.of(), List.of(), Optional.empty());
     }
 
     LineageState withLineage(Lineage next) {
-        return new LineageState(next, lastOlder, wasEmptied, filled, noticeCauses, adoptions, recordedRestores);
+        return new LineageState(
+                next, lastOlder, wasEmptied, filled, noticeCauses, adoptions, recordedRestores, newMember);
     }
 
     LineageState withLastOlder(Instant next) {
-        return new LineageState(lineage, next, wasEmptied, filled, noticeCauses, adoptions, recordedRestores);
+        return new LineageState(
+                lineage, next, wasEmptied, filled, noticeCauses, adoptions, recordedRestores, newMember);
     }
 
     LineageState withFilled(Set<TableName> next) {
-        return new LineageState(lineage, lastOlder, wasEmptied, next, noticeCauses, adoptions, recordedRestores);
+        return new LineageState(
+                lineage, lastOlder, wasEmptied, next, noticeCauses, adoptions, recordedRestores, newMember);
     }
 
     LineageState withNoticeCause(NoticeCause cause) {
         Map<Location, NoticeCause> next = new LinkedHashMap<>(noticeCauses);
         next.put(cause.location(), cause);
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores);
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores, newMember);
     }
 
     LineageState withoutNoticeCauses(Predicate<Location> ended) {
         Map<Location, NoticeCause> next = new LinkedHashMap<>(noticeCauses);
         next.keySet().removeIf(ended);
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores);
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores, newMember);
     }
 
     LineageState withAdoptions(List<PendingAdoption> added) {
         Map<Location, PendingAdoption> next = new LinkedHashMap<>(adoptions);
         added.forEach(adoption -> next.put(adoption.location(), adoption));
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores);
+        return new LineageState(
+                lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores, newMember);
     }
 
     LineageState withoutAdoptions(Predicate<PendingAdoption> ended) {
         Map<Location, PendingAdoption> next = new LinkedHashMap<>(adoptions);
         next.values().removeIf(ended);
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores);
+        return new LineageState(
+                lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores, newMember);
     }
 
     LineageState withRestores(List<RecordedRestore> next) {
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, adoptions, next);
+        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, adoptions, next, newMember);
+    }
+
+    LineageState withNewMember(Optional<NewMember> next) {
+        return new LineageState(
+                lineage, lastOlder, wasEmptied, filled, noticeCauses, adoptions, recordedRestores, next);
     }
 
     /** Adds restores, the oldest first. Each takes its tables from the earlier ones. */
@@ -138,6 +151,10 @@ record LineageState(
                 .allMatch(seen -> back.containsAll(seen.needed().tables()));
     }
 
+    boolean hasNotice() {
+        return !notices().isEmpty() || lineage.shardLosses().stream().anyMatch(ShardLoss::isOpen);
+    }
+
     /** Returns the causes of the replacement notice, except those that a restore or a dismissal is about to resolve. */
     List<NoticeCause> notices() {
         return noticeCauses.values().stream()
@@ -161,6 +178,7 @@ record LineageState(
                     .objects("notice_causes", List.copyOf(noticeCauses.values()), (fields, each) -> each.write(fields))
                     .objects("adoptions", List.copyOf(adoptions.values()), (fields, each) -> each.write(fields))
                     .objects("restores", recordedRestores, (fields, each) -> each.write(fields));
+            newMember.ifPresent(member -> json.object("new_member", member::write));
         });
     }
 
@@ -186,7 +204,8 @@ record LineageState(
                     JsonSets.parse(json, "filled", TableName::new),
                     noticeCauses,
                     adoptions,
-                    json.objects("restores").stream().map(RecordedRestore::read).toList());
+                    json.objects("restores").stream().map(RecordedRestore::read).toList(),
+                    json.optionalObject("new_member").map(NewMember::read));
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
             throw new IOException("The list of this node's backups is damaged", e);
         }

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +33,10 @@ import java.util.function.UnaryOperator;
  *
  *   at each location:  no notice ──► noticeRaised ──► holdPlaced ──► dismissed, restoreCompleted ──► adopted ──► no notice
  *                                                         └────────► noticeEnded ──────────────────────────────► no notice
+ *
+ *   in a cluster:  new member ──► shardsCompared at each location ──► older member
+ *                      └──► shardsLost ──► lossHeld ──► lostTablesRestored ──► lossesClosed
+ *                                             └───────► dismissed
  * </pre>
  *
  * <p>Only the transitions of this class change the {@link LineageFile} and the {@link ReplacementStateFile}. While the state directory is full, a
@@ -44,6 +49,7 @@ public final class LineageTracker implements BackupOwnership {
 
     private final LineageFile lineageFile;
     private final ReplacementStateFile replacementFile;
+    private final List<Location> locations;
     private final InstantSource clock;
 
     /** The locations that this process has not scanned yet. */
@@ -53,23 +59,37 @@ public final class LineageTracker implements BackupOwnership {
     private volatile LineageState state;
 
     private LineageTracker(
-            LineageFile lineageFile, ReplacementStateFile replacementFile, InstantSource clock, LineageState state) {
+            LineageFile lineageFile,
+            ReplacementStateFile replacementFile,
+            Set<Location> locations,
+            InstantSource clock,
+            LineageState state) {
         this.lineageFile = lineageFile;
         this.replacementFile = replacementFile;
+        this.locations = List.copyOf(locations);
+        this.unscanned.addAll(locations);
         this.clock = clock;
         this.state = state;
     }
 
-    /** Reads what earlier processes have stored, and forgets what concerns only locations that the node no longer has. */
+    /**
+     * Reads what earlier processes have stored, and forgets what concerns only locations that the node no longer has.
+     *
+     * @param isMember whether the node is a member of a cluster
+     */
     public static LineageTracker open(
-            Path directory, ReplacementStateFile replacementFile, Set<Location> locations, InstantSource clock) {
+            Path directory,
+            ReplacementStateFile replacementFile,
+            Set<Location> locations,
+            boolean isMember,
+            InstantSource clock) {
         LineageFile lineageFile = new LineageFile(directory);
         LineageState stored;
         try {
             if (replacementFile.isOfNewDirectory()) {
                 lineageFile.delete(); // Somebody may have removed only the records of the jobs.
             }
-            stored = lineageFile.read().orElseGet(() -> firstState(replacementFile.state(), locations));
+            stored = lineageFile.read().orElseGet(() -> firstState(replacementFile.state(), locations, isMember));
         } catch (IOException e) {
             LOG.warn(
                     "{} cannot be read, so this node has forgotten which backups it has made. It keeps them all, and shows a"
@@ -78,20 +98,24 @@ public final class LineageTracker implements BackupOwnership {
                     e);
             stored = LineageState.of(Lineage.from(clock.instant()), false);
         }
-        LineageTracker tracker = new LineageTracker(lineageFile, replacementFile, clock, stored);
-        tracker.unscanned.addAll(locations);
+        LineageTracker tracker = new LineageTracker(lineageFile, replacementFile, locations, clock, stored);
         tracker.change(now -> now.withoutNoticeCauses(location -> !locations.contains(location))
                 .withoutAdoptions(adoption -> !locations.contains(adoption.location())));
         return tracker;
     }
 
     /** After an upgrade, the node owns the backups that the earlier release treated as its own. */
-    private static LineageState firstState(Optional<ReplacementState> replacement, Set<Location> locations) {
+    private static LineageState firstState(
+            Optional<ReplacementState> replacement, Set<Location> locations, boolean isMember) {
         Instant unstampedFrom = replacement
                 .filter(found -> !found.backedUp() || !found.clear().containsAll(locations))
                 .map(ReplacementState::since)
                 .orElse(Instant.EPOCH);
-        return LineageState.of(Lineage.from(unstampedFrom), false);
+        // Also if the first start has ended before it could store the lineage.
+        Optional<NewMember> newMember = replacement
+                .filter(found -> isMember && !found.backedUp() && found.held().isEmpty())
+                .map(found -> NewMember.of(found.since()));
+        return LineageState.of(Lineage.from(unstampedFrom), false).withNewMember(newMember);
     }
 
     LineageState state() {
@@ -118,10 +142,11 @@ public final class LineageTracker implements BackupOwnership {
     public Standing of(Optional<LineageStamp> stamp, Instant time, boolean besideForeign) {
         LineageState now = state;
         return stamp.isEmpty()
-                        && newData().filter(found -> found.isCertainlyOlder(time)).isPresent()
+                        && newData()
+                                .filter(found -> found.isCertainlyOlder(time))
+                                .isPresent()
                 ? Standing.FOREIGN
-                : now.lineage()
-                        .standing(stamp, time, besideForeign || !now.notices().isEmpty());
+                : now.lineage().standing(stamp, time, besideForeign || now.hasNotice());
     }
 
     @Override
@@ -156,7 +181,7 @@ public final class LineageTracker implements BackupOwnership {
         return newData().filter(found -> found.isOlder(backup.time())).isPresent();
     }
 
-    /** Returns what the replacement notice says about the backups of the node's own writer. */
+    /** Returns what the replacement notice says about foreign backups of the node's own writer. */
     Doubt doubt() {
         List<NoticeCause> notices = state.notices();
         if (notices.isEmpty()) {
@@ -287,11 +312,13 @@ public final class LineageTracker implements BackupOwnership {
     }
 
     /** Ends the notice. The next scan of each location adopts its backups up to a time. */
-    void dismissed(Set<Location> locations, Instant until) throws IOException {
+    void dismissed(Instant until) throws IOException {
         List<PendingAdoption> adoptions = locations.stream()
                 .map(location -> PendingAdoption.byDismissal(location, until))
                 .toList();
-        change(now -> now.withAdoptions(adoptions).withRestores(List.of()));
+        change(now -> now.withAdoptions(adoptions)
+                .withRestores(List.of())
+                .withLineage(now.lineage().withOpenLosses(ShardLoss::dismissed)));
         replacementFile.end();
     }
 
@@ -316,9 +343,10 @@ public final class LineageTracker implements BackupOwnership {
         replacementState()
                 .map(ReplacementState::since)
                 .filter(ownSince::isAfter)
-                .ifPresent(earlier -> change(now -> now.withLineage(now.lineage().merge(Lineage.from(earlier)))
-                        // A later time makes up for a clock that is behind.
-                        .withLastOlder(now.lastOlder().isBefore(ownSince) ? Instant.EPOCH : now.lastOlder())));
+                .ifPresent(earlier ->
+                        change(now -> now.withLineage(now.lineage().merge(Lineage.from(earlier)))
+                                // A later time makes up for a clock that is behind.
+                                .withLastOlder(now.lastOlder().isBefore(ownSince) ? Instant.EPOCH : now.lastOlder())));
     }
 
     /** Takes over the lineage of a cluster whose data is not new. */
@@ -329,6 +357,50 @@ public final class LineageTracker implements BackupOwnership {
 
     void merged(Lineage ofCluster) {
         changeLineage(lineage -> lineage.merge(ofCluster));
+    }
+
+    void olderMembersFound(Set<NodeAddress> members) {
+        change(now -> now.withNewMember(now.newMember().map(self -> self.withOlder(members))));
+    }
+
+    /** Remembers the last backup at a location that can be from before this member's start. */
+    void lastBackupFound(Location location, long sequence) {
+        change(now -> now.withNewMember(now.newMember()
+                .map(self -> self.withLastBackup(location, sequence))
+                .filter(self -> !locations.stream().allMatch(self::hasCompared))));
+    }
+
+    /** Notes that a new member has decided about all its shards at a location. After the last location, it is no longer new. */
+    void shardsCompared(Location location) {
+        lastBackupFound(location, 0);
+    }
+
+    /** Raises the notice for tables with lost shards, except those that any member has reported since this one started. */
+    void shardsLost(Set<TableName> tables) {
+        change(now -> {
+            Instant since = now.newMember().map(NewMember::since).orElse(Instant.MIN);
+            Set<TableName> more = new HashSet<>(tables);
+            now.lineage().shardLosses().stream()
+                    .filter(loss -> !loss.time().isBefore(since))
+                    .forEach(loss -> more.removeAll(loss.tables()));
+            return more.isEmpty()
+                    ? now
+                    : now.withLineage(now.lineage().withLosses(List.of(ShardLoss.of(clock.instant(), more))));
+        });
+    }
+
+    void lossHeld(ShardLoss loss, Location location, long sequence) {
+        changeLineage(lineage -> lineage.withLosses(List.of(loss.withHold(location, sequence))));
+    }
+
+    void lostTablesRestored(Set<TableName> tables) {
+        changeLineage(lineage -> lineage.withOpenLosses(loss -> loss.withRestored(tables)));
+    }
+
+    /** Notes that the holds of some losses at a location have recorded the restore. */
+    void lossesClosed(List<ShardLoss> losses, Location location) {
+        changeLineage(lineage -> lineage.withLosses(
+                losses.stream().map(loss -> loss.withClosed(location)).toList()));
     }
 
     /** Stores the lineage, unless that is done. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Backups of one writer at one location that may have the data of a lost node. Tells what a complete restore needs. Immutable. */
@@ -69,7 +70,15 @@ final class LostNodeBackups {
     }
 
     /** Returns the backups that the notice names: those that bring all tables back, and those of a later replacement, which may have data too. */
-    List<SuggestedBackup> toRestore(Set<BackupId> damaged) {
+    List<SuggestedBackup> toRestore(BackupRepository repository) throws IOException {
+        Set<BackupId> damaged = repository
+                .verifications()
+                .of(newestFirst.stream().map(BackupEntry::id).collect(Collectors.toSet()))
+                .entrySet()
+                .stream()
+                .filter(results -> results.getValue().isDamaged())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         List<BackupEntry> later = newestFirst.stream()
                 .takeWhile(backup -> doubt(backup) != Doubt.NONE)
                 .toList();

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import java.util.List;
 
-/** Asks the other members of the cluster whether it is new. A member that joins a cluster replaces nothing: it gets its data from the others. */
+/** Asks the other members of the cluster whether it is new. A member that joins a cluster gets its data from the others, if they have it. */
 @FunctionalInterface
 public interface NewClusterQuery {
 

@@ -50,7 +50,10 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
 
     /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
     static PreexistingBackups find(
-            ReplacementSearch.Catalog catalog, BackupRepository repository, BackupContext context, LineageTracker tracker)
+            ReplacementSearch.Catalog catalog,
+            BackupRepository repository,
+            BackupContext context,
+            LineageTracker tracker)
             throws IOException, RejectedRequestException {
         Map<WriterAndHold, BackupEntry> best = new HashMap<>();
         Map<WriterAndHold, BackupEntry> widest = new HashMap<>();
@@ -73,7 +76,8 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
                 if (writer.isPresent()
                         ? writer.get().equals(context.writer())
                         : namesNode(repository, backup.id(), context.nodeId())) {
-                    own = own.or(() -> Optional.of(backup).filter(tracker::isOlder).filter(tracker::isForeign));
+                    own = own.or(
+                            () -> Optional.of(backup).filter(tracker::isOlder).filter(tracker::isForeign));
                 } else if (backup.status() != EntryStatus.DAMAGED) {
                     if (writer.isPresent() && !holds.containsKey(writer.get())) {
                         holds.put(

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
@@ -14,6 +15,7 @@ import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +63,11 @@ final class RecordedRestoreResolver {
             return List.of();
         }
         // Without a notice, a hold is one that an earlier release has left.
-        NavigableSet<Long> holds = tracker.state().noticeCauses().isEmpty()
-                ? Holds.read(repository, writer).readOpen()
-                : new TreeSet<>();
+        NavigableSet<Long> holds =
+                tracker.state().noticeCauses().isEmpty() && !tracker.state().hasNotice()
+                        ? Holds.read(repository, writer).readOpen()
+                        : new TreeSet<>();
+        endShardLosses(repository, restored);
         Predicate<BackupEntry> isLost = backup -> tracker.isForeign(backup) || holds.ceiling(backup.sequence()) != null;
         RestoreCompleteness verdict = RestoreCompleteness.of(repository, writer, restored, isLost, tracker.state());
         Predicate<RecordedRestore> isReal = each ->
@@ -85,6 +89,25 @@ final class RecordedRestoreResolver {
             return Optional.of(backup == null ? each : each.with(Optional.of(repository.location()), status));
         });
         return adopts ? verdict.real() : List.of();
+    }
+
+    /** Takes the tables off the notice that were restored from a backup whose shards cannot be empty. */
+    private void endShardLosses(BackupRepository repository, Map<RecordedRestore, BackupEntry> restored)
+            throws IOException {
+        if (tracker.state().lineage().openLosses().isEmpty()) {
+            return;
+        }
+        LostNodeBackups sources = LostNodeBackups.read(repository, writer, List.copyOf(restored.values()));
+        Set<TableName> back = new HashSet<>();
+        restored.forEach((restore, backup) -> {
+            // A restore that was judged real before is older than the loss.
+            if (restore.status() != Status.REAL
+                    && backup.writer().equals(Optional.of(writer))
+                    && sources.doubt(backup) == Doubt.NONE) {
+                restore.tables().stream().filter(backup.tables()::contains).forEach(back::add);
+            }
+        });
+        tracker.lostTablesRestored(back);
     }
 
     /** Records a pending adoption for each location, unless another location shows that a table is still missing, or may yet show it. */

@@ -24,14 +24,15 @@ import java.util.stream.Stream;
 /**
  * The replacement notice, which tells an operator which backups a node may need. Immutable.
  *
- * @param since when the node started with new data; otherwise the time of the newest foreign backup
+ * @param since when the node started with new data, or when lost shards were noticed; otherwise the time of the newest foreign backup
  * @param backups the last good older backup of some writers, the largest first, since those of an earlier replacement are empty
  * @param doubts for each backup of this node's writer, whether it was made under a replacement notice
  * @param moreWriters how many writers are left out
  * @param unreadable the number of backups whose manifest this node cannot read
- * @param own the writer of this node, if it has foreign backups
+ * @param own the writer of this node, if it has foreign backups or lost shards
  * @param doubt whether the foreign backups suggest lost data, or other data under the same name
  * @param wasEmptied whether the data is new although the state directory has survived
+ * @param lostTables the tables of which a cluster has lost shards, sorted by name
  * @param dismissRequest the method and path of the request that dismisses the notice
  */
 public record ReplacementNotice(
@@ -43,6 +44,7 @@ public record ReplacementNotice(
         Optional<WriterName> own,
         Doubt doubt,
         boolean wasEmptied,
+        List<TableName> lostTables,
         String dismissRequest) {
 
     static final int MAX_BACKUPS = 5;
@@ -52,15 +54,19 @@ public record ReplacementNotice(
 
     /** Returns empty if nothing was found. */
     static Optional<ReplacementNotice> of(
-            LineageTracker tracker, List<SuggestedBackup> ofOwn, List<PreexistingBackups> listed, BackupContext context) {
+            LineageTracker tracker,
+            List<SuggestedBackup> ofOwn,
+            List<PreexistingBackups> listed,
+            BackupContext context) {
         Doubt doubt = tracker.doubt();
         WriterName own = context.writer();
         List<PreexistingBackups> found = doubt == Doubt.OTHER_DATA ? List.of() : listed;
         Instant since = tracker.awaitingRestore()
                 .filter(any -> doubt != Doubt.OTHER_DATA)
                 .map(ReplacementState::since)
-                .or(() ->
-                        tracker.state().notices().stream().map(NoticeCause::time).max(Comparator.naturalOrder()))
+                .or(() -> tracker.state().notices().stream()
+                        .map(NoticeCause::time)
+                        .max(Comparator.naturalOrder()))
                 .orElse(Instant.EPOCH);
         // A writer that has made a backup since then is probably alive.
         Comparator<BackupEntry> likely = Comparator.comparing(
@@ -89,15 +95,67 @@ public record ReplacementNotice(
                 : Optional.of(new ReplacementNotice(
                         since,
                         shown,
-                        ofOwn.stream()
-                                .collect(Collectors.toMap(
-                                        SuggestedBackup::backup, SuggestedBackup::doubt, (first, same) -> first)),
+                        doubts(ofOwn),
                         more,
                         unreadable,
                         hasOwn ? Optional.of(own) : Optional.empty(),
                         doubt,
                         tracker.state().wasEmptied(),
+                        List.of(),
                         context.dismissRequest()));
+    }
+
+    /**
+     * Adds the losses of shards to a notice. They replace one that names only other writers.
+     *
+     * @param toRestore the backups that have the tables of these losses
+     */
+    static Optional<ReplacementNotice> withLostShards(
+            Optional<ReplacementNotice> ofNode,
+            List<ShardLoss> losses,
+            List<SuggestedBackup> toRestore,
+            BackupContext context) {
+        if (losses.isEmpty()) {
+            return ofNode;
+        }
+        List<TableName> tables = losses.stream()
+                .flatMap(loss -> loss.missing().stream())
+                .distinct()
+                .sorted(Comparator.comparing(TableName::value))
+                .toList();
+        List<BackupEntry> bestFirst = toRestore.stream()
+                .sorted(Comparator.comparing((SuggestedBackup each) -> each.doubt() != Doubt.NONE)
+                        .thenComparing(each -> each.backup().time(), Comparator.reverseOrder()))
+                .map(SuggestedBackup::backup)
+                .limit(MAX_BACKUPS)
+                .toList();
+        Optional<ReplacementNotice> foreign = ofNode.filter(notice -> notice.own.isPresent());
+        return Optional.of(foreign.map(notice -> notice.withLostTables(tables))
+                .orElseGet(() -> new ReplacementNotice(
+                        losses.get(0).time(),
+                        bestFirst,
+                        doubts(toRestore),
+                        0,
+                        0,
+                        Optional.of(context.writer()),
+                        Doubt.NONE,
+                        false,
+                        tables,
+                        context.dismissRequest())));
+    }
+
+    private ReplacementNotice withLostTables(List<TableName> tables) {
+        return new ReplacementNotice(
+                since, backups, doubts, moreWriters, unreadable, own, doubt, wasEmptied, tables, dismissRequest);
+    }
+
+    private boolean hasOnlyLostShards() {
+        return doubt == Doubt.NONE && !lostTables.isEmpty();
+    }
+
+    private static Map<BackupEntry, Doubt> doubts(List<SuggestedBackup> suggested) {
+        return suggested.stream()
+                .collect(Collectors.toMap(SuggestedBackup::backup, SuggestedBackup::doubt, (first, same) -> first));
     }
 
     private static long writers(List<BackupEntry> backups) {
@@ -109,6 +167,9 @@ public record ReplacementNotice(
      * from tables that have survived the loss of the state directory.
      */
     public Optional<String> headline() {
+        if (hasOnlyLostShards()) {
+            return Optional.of(LostShardsText.HEADLINE);
+        }
         return own.map(any -> doubt == Doubt.OTHER_DATA
                 ? "Other data has been backed up under this node's name"
                 : "This node may have lost its data");
@@ -116,6 +177,14 @@ public record ReplacementNotice(
 
     /** Returns why a node that has found backups of its own writer is degraded. */
     String cause() {
+        if (lostTables.isEmpty()) {
+            return causeOfForeign();
+        }
+        String lost = new LostShardsText(lostTables).cause();
+        return hasOnlyLostShards() ? lost : Sentences.join(lost, causeOfForeign());
+    }
+
+    private String causeOfForeign() {
         if (doubt == Doubt.OTHER_DATA) {
             return "Backups exist under this node's name " + own.orElseThrow().value()
                     + " that its present data has not made."
@@ -127,6 +196,10 @@ public record ReplacementNotice(
 
     /** Returns what an operator does about the {@link #cause}. */
     String remedy() {
+        if (hasOnlyLostShards()) {
+            String source = backups.isEmpty() ? "the last backup before the loss" : "backup " + describe(backups);
+            return new LostShardsText(lostTables).remedy(source, dismissRequest);
+        }
         List<BackupEntry> ofOwn =
                 backups.stream().filter(backup -> backup.writer().equals(own)).toList();
         String withoutOne = unreadable > 0
@@ -140,7 +213,7 @@ public record ReplacementNotice(
 
     /** Returns the notice as whole sentences. */
     public String message() {
-        if (doubt == Doubt.OTHER_DATA) {
+        if (doubt == Doubt.OTHER_DATA || !lostTables.isEmpty()) {
             return Sentences.join(cause(), remedy());
         }
         StringJoiner text = new StringJoiner(" ");
@@ -249,5 +322,9 @@ public record ReplacementNotice(
                 .field("more_writers", moreWriters)
                 .field("unreadable", unreadable)
                 .field("new_data", doubt != Doubt.OTHER_DATA);
+        if (!lostTables.isEmpty()) {
+            json.strings(
+                    "lost_tables", lostTables.stream().map(TableName::value).toList());
+        }
     }
 }

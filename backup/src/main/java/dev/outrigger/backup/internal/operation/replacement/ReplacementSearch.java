@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Looks for the backups that a replacement node may need, and keeps its notice up to date. A location is searched on a thread of its own, which ends
@@ -26,6 +28,8 @@ public final class ReplacementSearch {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
+    private static final String THREAD = "outrigger-backup-search";
+
     /** How often the other members are asked while there is a notice, and the first delay after a failure. */
     private static final Duration POLL = Duration.ofSeconds(2);
 
@@ -34,6 +38,9 @@ public final class ReplacementSearch {
 
     /** How often the writer's index is listed while there is no notice. Each backup and each run of a retention rule lists it too. */
     static final Duration QUIET = Duration.ofMinutes(10);
+
+    /** How often a member of a cluster learns what the others have made and found, even if it takes no part in their backups. */
+    static final Duration SHARE = Duration.ofSeconds(10);
 
     /** A large location is listed less often: the pause is this many times as long as the listing. */
     private static final int PAUSE_FACTOR = 100;
@@ -47,7 +54,15 @@ public final class ReplacementSearch {
     private final BackupContext context;
     private final RepositoryFactory repositories;
     private final List<Search> searches;
-    private final AtomicReference<Optional<Doubt>> logged = new AtomicReference<>(Optional.empty());
+    private final long createdAt;
+
+    /** Each run returns the earliest time of the next run. */
+    private final BackgroundCall<Long> sharing;
+
+    private final AtomicReference<Optional<Subject>> logged = new AtomicReference<>(Optional.empty());
+
+    /** What a notice is about. It is logged again if that changes. */
+    private record Subject(Doubt doubt, List<TableName> lostTables) {}
 
     /** Lists a page of the backups at a location. */
     @FunctionalInterface
@@ -65,11 +80,19 @@ public final class ReplacementSearch {
         this.replacement = replacement;
         this.context = context;
         this.repositories = repositories;
+        this.createdAt = now();
+        this.sharing = new BackgroundCall<>(THREAD, createdAt + SHARE.toNanos());
         this.searches = replacement.locations().stream().map(Search::new).toList();
     }
 
     /** Returns the replacement notice, based on the locations that have been searched so far. */
     public Optional<ReplacementNotice> notice() {
+        return ReplacementNotice.withLostShards(
+                noticeOfNode(), tracker.state().lineage().openLosses(), replacement.toRestoreLostShards(), context);
+    }
+
+    /** Returns the notice without the losses of shards. */
+    private Optional<ReplacementNotice> noticeOfNode() {
         List<PreexistingBackups> listed = searches.stream()
                 .filter(search -> search.state().isPresent())
                 .flatMap(search -> search.found.stream())
@@ -77,16 +100,16 @@ public final class ReplacementSearch {
         return ReplacementNotice.of(tracker, replacement.toRestore(), listed, context);
     }
 
-    /** Tells whether the node has a replacement notice, or has new data and may still get one. */
+    /** Tells whether the node has a replacement notice, or has new data and may still get one. A loss of shards leaves the other data intact, so it does not count. */
     public boolean mayHaveNotice() {
         // In this order, since a search publishes its notice before it reports its end.
-        return !unsearched().isEmpty() || notice().isPresent();
+        return !unsearched().isEmpty() || noticeOfNode().isPresent();
     }
 
     /** Logs the replacement notice if it is new, or has another cause. */
     public void logNotice() {
         Optional<ReplacementNotice> notice = notice();
-        Optional<Doubt> cause = notice.map(ReplacementNotice::doubt);
+        Optional<Subject> cause = notice.map(found -> new Subject(found.doubt(), found.lostTables()));
         if (!logged.getAndSet(cause).equals(cause)) {
             notice.ifPresent(shown -> shown.headline()
                     .ifPresentOrElse(
@@ -144,6 +167,19 @@ public final class ReplacementSearch {
                 search.call.tryStart(search::run);
             }
         }
+        if (replacement.sharedLineage().isCluster() && !sharing.isClosed() && now() - sharing.latest() >= 0) {
+            sharing.tryStart(this::share);
+        }
+    }
+
+    private long share() {
+        try {
+            replacement.sharedLineage().share();
+            replacement.changed();
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("The members cannot share the list of their backups now", e);
+        }
+        return now() + SHARE.toNanos();
     }
 
     private long now() {
@@ -156,8 +192,10 @@ public final class ReplacementSearch {
      * @param closeStores ends requests that hang
      */
     public void close(Runnable closeStores) {
-        searches.forEach(search -> search.call.cancel());
-        BackgroundCall.joinClosed(calls(search -> true), closeStores);
+        List<BackgroundCall<Long>> calls = Stream.concat(calls(search -> true).stream(), Stream.of(sharing))
+                .toList();
+        calls.forEach(BackgroundCall::cancel);
+        BackgroundCall.joinClosed(calls, closeStores);
     }
 
     /** The search at one location. Run by one thread at a time. */
@@ -166,7 +204,7 @@ public final class ReplacementSearch {
         private final Location location;
 
         /** Each run returns the earliest time of the next run. */
-        private final BackgroundCall<Long> call = new BackgroundCall<>("outrigger-backup-search", now());
+        private final BackgroundCall<Long> call = new BackgroundCall<>(THREAD, now());
 
         /** Why the search has no result yet, in words that follow "The location X". */
         private volatile Optional<String> doubt = Optional.of("is being searched");
@@ -193,7 +231,16 @@ public final class ReplacementSearch {
 
         private boolean isListingDue() {
             return tracker.state().adoption(location).isPresent()
-                    || now() - listedAt >= Math.max(pause, (hasNotice() ? REFRESH : QUIET).toNanos());
+                    || replacement.haveLossesChanged(location)
+                    || now() - listedAt >= Math.max(pause, interval());
+        }
+
+        private long interval() {
+            if (replacement.detector().isPending(location)) {
+                // Soon after the start, since the other members may be starting too, and then less and less often.
+                return Math.min(REFRESH.toNanos(), listedAt - createdAt);
+            }
+            return (hasNotice() || tracker.state().hasNotice() ? REFRESH : QUIET).toNanos();
         }
 
         private long run() {
@@ -205,6 +252,7 @@ public final class ReplacementSearch {
                             || !replacement.toRestore().stream()
                                     .map(SuggestedBackup::backup)
                                     .allMatch(tracker::isForeign)) {
+                        replacement.detector().meetMembers(location);
                         long begin = now();
                         list();
                         pause = state().isPresent() ? PAUSE_FACTOR * (now() - begin) : 0;

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.TableName;
@@ -38,6 +39,7 @@ public final class ReplacementService {
 
     private final LineageTracker tracker;
     private final SharedLineage sharedLineage;
+    private final ShardLossDetector detector;
     private final BackupContext context;
     private final RepositoryFactory repositories;
     private final RecordedRestoreResolver resolver;
@@ -55,12 +57,14 @@ public final class ReplacementService {
     public ReplacementService(
             LineageTracker tracker,
             SharedLineage sharedLineage,
+            ShardLossDetector detector,
             BackupContext context,
             RepositoryFactory repositories,
             Set<Location> locations,
             Predicate<Location> onlyRead) {
         this.tracker = tracker;
         this.sharedLineage = sharedLineage;
+        this.detector = detector;
         this.context = context;
         this.repositories = repositories;
         this.resolver = new RecordedRestoreResolver(tracker, context.writer(), locations, onlyRead);
@@ -68,13 +72,23 @@ public final class ReplacementService {
         for (Location location : locations) {
             scans.put(
                     location,
-                    new ForeignBackupScan(location, onlyRead.test(location), context, tracker, sharedLineage, resolver));
+                    new ForeignBackupScan(
+                            location, onlyRead.test(location), context, tracker, sharedLineage, resolver, detector));
         }
     }
 
     /** Returns empty unless the node has new data. Does not block. */
     public Optional<ReplacementState> state() {
         return tracker.replacementState();
+    }
+
+    /** Returns empty unless this member of a cluster has yet to find out whether its shards have survived. Does not block. */
+    public Optional<NewMember> newMember() {
+        return tracker.state().newMember();
+    }
+
+    ShardLossDetector detector() {
+        return detector;
     }
 
     LineageTracker tracker() {
@@ -94,6 +108,18 @@ public final class ReplacementService {
         return tracker.state().notices().stream()
                 .flatMap(noticeCause -> requireNonNull(scans.get(noticeCause.location())).toRestore().stream())
                 .toList();
+    }
+
+    /** Returns the backups that have the tables with lost shards. Does not block. */
+    List<SuggestedBackup> toRestoreLostShards() {
+        return scans.values().stream()
+                .flatMap(scan -> scan.lossHolds().toRestore().stream())
+                .toList();
+    }
+
+    /** Tells whether the losses of shards have changed since the last scan of a location. Does not block. */
+    boolean haveLossesChanged(Location location) {
+        return requireNonNull(scans.get(location)).lossHolds().isDue();
     }
 
     /** Sets the listener that is called when the notice or the progress of a search may have changed. Any thread may call it. */
@@ -118,7 +144,7 @@ public final class ReplacementService {
         LineageStamp stamp = newStamp(repository.location(), backups, seen, ofAllTables);
         tracker.backupBegun();
         sharedLineage.share();
-        return stamp;
+        return tracker.state().lineage().markIfShardsLost(stamp, repository.location());
     }
 
     private synchronized LineageStamp newStamp(
@@ -144,7 +170,8 @@ public final class ReplacementService {
     /** Called before a rule is applied, which must know what was adopted, what may be adopted, and what other members have made. */
     public void beforeRule(BackupRepository repository) throws IOException {
         LineageState state = tracker.state();
-        if (state.adoption(repository.location()).isPresent() || !state.recordedRestores().isEmpty()) {
+        if (state.adoption(repository.location()).isPresent()
+                || !state.recordedRestores().isEmpty()) {
             try {
                 scan(repository, false);
             } catch (StoreFullException e) {
@@ -167,6 +194,24 @@ public final class ReplacementService {
     /** Called when this member writes shards for another. Copies that member's stamp soon, as the plan store may be in memory. Does not block. */
     public void backupOfOtherMember() {
         sharedLineage.shareSoon();
+    }
+
+    /**
+     * Called before this member writes shards to a backup. If they may have been lost, raises the notice and places its hold first.
+     *
+     * @throws IOException if the location fails, so that the hold may be missing
+     * @throws BackupConflictException if it is unknown whether the shards were lost
+     */
+    public void beforeShards(BackupRepository repository, TableName table, List<Integer> shards)
+            throws IOException, BackupConflictException {
+        Location location = repository.location();
+        if (detector.mustCompare(location, table, shards)) {
+            scan(repository, false);
+            detector.decide(location, table, shards);
+        }
+        if (tracker.state().lineage().shardLosses().stream().anyMatch(loss -> loss.lacksHold(location))) {
+            scan(repository, false);
+        }
     }
 
     /** Called when a rule has met a foreign backup. */
@@ -210,6 +255,7 @@ public final class ReplacementService {
     /** Called when a restore has brought back tables. If the location fails, a later scan evaluates the restore. */
     public void restored(String location, BackupId backup, List<TableName> tables) {
         Location source = Location.parse(location);
+        sharedLineage.follow(); // Another member may have found the loss that this restore ends.
         Set<TableName> back = restoredByAllMembers(new ReplacementState.Restored(source, backup, Set.copyOf(tables)));
         tracker.restoredByNode(new RecordedRestore(
                 backup, Optional.of(source), Optional.empty(), back, now(), RecordedRestore.Status.OTHER));
@@ -256,7 +302,8 @@ public final class ReplacementService {
      * @throws IOException if a location fails; the notice ends all the same, and that location is updated when it answers
      */
     public void dismiss() throws IOException {
-        tracker.dismissed(locations(), now());
+        sharedLineage.follow(); // The operator may have read the notice of another member.
+        tracker.dismissed(now());
         changed();
         List<IOException> failures = new ArrayList<>();
         for (Location location : locations()) {

@@ -50,10 +50,51 @@ final class ScannedBackups {
         return newestFirst.stream().flatMap(backup -> backup.tables().stream()).collect(Collectors.toSet());
     }
 
+    /** Returns 0 if there is no backup. */
+    long lastSequence() {
+        return newestFirst.stream().mapToLong(BackupEntry::sequence).max().orElse(0);
+    }
+
+    /**
+     * Returns the sequence number of the last backup before a loss, or 0. A member that has lost a shard places the hold before it writes that shard,
+     * so a later backup exists only if two locations are names of one place.
+     */
+    long lastSequenceBefore(ShardLoss loss) {
+        return newestFirst.stream()
+                .filter(backup -> !hasDoubt(backup) || backup.time().isBefore(loss.time()))
+                .mapToLong(BackupEntry::sequence)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the backups that the holds of some losses protect, each reduced to the tables that are still missing. */
+    List<BackupEntry> before(List<ShardLoss> losses) {
+        long last =
+                losses.stream().flatMap(loss -> loss.hold(location).stream()).reduce(0L, Math::max);
+        Set<TableName> missing =
+                losses.stream().flatMap(loss -> loss.missing().stream()).collect(Collectors.toSet());
+        return newestFirst.stream()
+                .filter(backup -> backup.sequence() <= last && !tracker.isForeign(backup))
+                .map(backup -> backup.withTables(
+                        backup.tables().stream().filter(missing::contains).toList()))
+                .filter(backup -> !backup.tables().isEmpty())
+                .toList();
+    }
+
+    /** Returns a suggested backup with all its tables. */
+    SuggestedBackup whole(SuggestedBackup reduced) {
+        return newestFirst.stream()
+                .filter(backup -> backup.id().equals(reduced.backup().id()))
+                .map(backup -> new SuggestedBackup(backup, reduced.doubt()))
+                .findFirst()
+                .orElse(reduced);
+    }
+
     /** Tells whether other members of the cluster may know more about these backups. */
     boolean needsMembers() {
-        boolean isFirstScan =
-                tracker.newData().filter(newData -> !newData.wasScanned(location)).isPresent();
+        boolean isFirstScan = tracker.newData()
+                .filter(newData -> !newData.wasScanned(location))
+                .isPresent();
         return (isFirstScan && !newestFirst.isEmpty()) || newestFirst.stream().anyMatch(tracker::isForeign);
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.spi.PlanStore;
@@ -51,7 +52,7 @@ public final class SharedLineage {
                     return Optional.empty();
                 }
                 return Optional.of(new Shared(json.optionalString("since").map(Instant::parse), Lineage.read(json)));
-            } catch (JsonFormatException | DateTimeException e) {
+            } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
                 return Optional.empty();
             }
         }
@@ -64,17 +65,39 @@ public final class SharedLineage {
         this.plans = plans;
     }
 
+    /** Returns which backups belong to the data of the node, or of its cluster. */
+    public BackupOwnership ownership() {
+        return isCluster() ? new ClusterOwnership(tracker, this) : tracker;
+    }
+
+    boolean isCluster() {
+        return plans.isPresent();
+    }
+
     /** Takes over what the other members know, and tells them what this one knows. Returns false if they or the plan store do not answer. */
     boolean exchange() throws IOException {
         return plans.isEmpty() || merge(plans.get(), askMembers());
     }
 
-    /** Works like {@link #exchange}, but asks the members only if the plan store does not show that they have the same data. */
-    void share() throws IOException {
-        isDue = false;
-        if (plans.isPresent() && !merge(plans.get(), false)) {
-            exchange();
+    /** Takes over what the plan store has, if that is of the same data. Writes nothing and asks no member. A failure leaves the lineage as it is. */
+    void follow() {
+        try {
+            if (plans.isPresent()) {
+                ofSameData(plans.get().read(NAME), since()).ifPresent(found -> tracker.merged(found.lineage()));
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("The list of the members' backups cannot be read now", e);
         }
+    }
+
+    private static Optional<Shared> ofSameData(Optional<StoredPlan> stored, Optional<Instant> since) {
+        return stored.flatMap(Shared::decode).filter(found -> since.isEmpty() || since.equals(found.since()));
+    }
+
+    /** Works like {@link #exchange}, but asks the members only if the plan store does not show that they have the same data. */
+    boolean share() throws IOException {
+        isDue = false;
+        return plans.isEmpty() || merge(plans.get(), false) || exchange();
     }
 
     /** Asks the background search to {@link #share}. */
@@ -86,7 +109,7 @@ public final class SharedLineage {
         return isDue;
     }
 
-    /** Asks the members whether the cluster is new: a joining member gets their data, so its own is not new. Returns false if none answers. */
+    /** Asks the members whether the cluster is new: a joining member has their data, except for a {@link ShardLoss}. Returns false if none answers. */
     boolean askMembers() throws IOException {
         Optional<Instant> before = since();
         if (before.isEmpty()) {
@@ -129,8 +152,7 @@ public final class SharedLineage {
             for (int attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
                 Optional<StoredPlan> stored = store.read(NAME);
                 Optional<Instant> since = since();
-                Optional<Shared> shared =
-                        stored.flatMap(Shared::decode).filter(found -> since.isEmpty() || since.equals(found.since()));
+                Optional<Shared> shared = ofSameData(stored, since);
                 if (shared.isEmpty() && !mayReplace) {
                     return false;
                 }

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -7,6 +9,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,6 +29,8 @@ import java.util.stream.Stream;
  * for years.
  */
 public final class Holds {
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     /** Readers use only the name of an interim record, so it still protects backups if its content is damaged or of a later version. */
     private static final int INTERIM_FORMAT_VERSION = 1;
@@ -61,6 +66,19 @@ public final class Holds {
                 .filter(interim -> interim.sequence() == sequence)
                 .toList();
         repository.records().remove(records);
+    }
+
+    /** Makes the holds of the node's writer from a sequence number on expire with the next backup of their tables. */
+    public static void recordRestore(
+            BackupContext context, BackupRepository repository, long from, Set<TableName> tables) throws IOException {
+        Holds holds = read(repository, context.writer());
+        try {
+            if (!holds.names.isEmpty()) {
+                holds.restored(from, tables, new WriterBackups(context, repository, context.writer()).read());
+            }
+        } catch (BadManifestException e) {
+            LOG.debug("The holds at {} stay, since a manifest cannot be read", repository.location(), e);
+        }
     }
 
     /** Returns the sequence numbers of all holds, of which some may have expired. */

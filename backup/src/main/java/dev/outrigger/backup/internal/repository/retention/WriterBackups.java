@@ -84,6 +84,7 @@ public final class WriterBackups {
     private final Map<StoredObject, Summary> latest = new HashMap<>();
     private List<Listed> listed = List.of();
     private boolean needsTimes;
+    private boolean isRefreshed;
     private boolean isFresh = true;
 
     private record Listed(WriterIndexEntry entry, ManifestBatchReader.Entry manifest) {}
@@ -281,9 +282,11 @@ public final class WriterBackups {
     public List<WriterBackup> known() {
         Map<BackupId, CopyBeforeChange> sound = CopiesBeforeChange.find(changes, backups);
         BackupOwnership ownership = writer.equals(context.writer()) ? context.ownership() : BackupOwnership.OF_ALL;
-        boolean hasForeign = backups.stream()
-                .map(WriterBackup::contents)
-                .anyMatch(backup -> ownership.isForeign(backup.stamp(), backup.time()));
+        if (!isRefreshed && hasForeign(ownership)) {
+            isRefreshed = true;
+            ownership.refresh();
+        }
+        boolean hasForeign = hasForeign(ownership);
         List<WriterBackup> known = backups.stream()
                 .map(backup -> backup.withStanding(ownership.of(
                         backup.contents().stamp(), backup.contents().time(), hasForeign)))
@@ -291,6 +294,12 @@ public final class WriterBackups {
                 .map(dropped.orElseThrow()::removeFrom)
                 .toList();
         return holds.map(read -> read.applyTo(known, interims)).orElse(known);
+    }
+
+    private boolean hasForeign(BackupOwnership ownership) {
+        return backups.stream()
+                .map(WriterBackup::contents)
+                .anyMatch(backup -> ownership.isForeign(backup.stamp(), backup.time()));
     }
 
     /** Returns a backup of which somebody has found damage since the backups were read. */

@@ -7,10 +7,13 @@ import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
+import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +59,35 @@ class LineageTest {
         assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
         assertThat(LongStream.rangeClosed(1, 4).mapToObj(number -> standing(state.lineage(), 10, number)))
                 .containsExactly(Standing.OWN, Standing.OWN, Standing.DISMISSED, Standing.FOREIGN);
+    }
+
+    /** The sample of the optional fields of a cluster in format version 1. */
+    @Test
+    void aStoredLossOfShardsOpensWhole() throws IOException {
+        String sample = """
+                {"format_version":1,"unstamped_from":"2026-11-21T12:00:00.000Z","processes":[],\
+                "shard_losses":[{"time":"2026-11-21T13:00:00.000Z","tables":["orders","users"],"restored":["users"],"dismissed":false,\
+                "closed":[],"holds":[{"location":"s3://bucket/a","sequence":7}]}],\
+                "last_older":"2026-11-20T02:00:00.000Z","emptied":false,"filled":[],"notice_causes":[],"adoptions":[],"restores":[],\
+                "new_member":{"since":"2026-11-21T12:59:00.000Z","older_members":["n1"],\
+                "last_backups":[{"location":"s3://bucket/a","sequence":7}]}}""";
+
+        LineageState state = LineageState.decode(sample.getBytes(UTF_8));
+
+        assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
+        assertThat(state.lineage().openLosses())
+                .flatExtracting(ShardLoss::missing)
+                .containsExactly(new TableName("orders"));
+    }
+
+    @Test
+    void aMemberThatWasDownDoesNotBringAnEndedLossBack() {
+        TableName users = new TableName("users");
+        Lineage stale = Lineage.from(START).withLosses(List.of(ShardLoss.of(START, Set.of(users))));
+        Lineage restored = stale.withOpenLosses(loss -> loss.withRestored(Set.of(users)));
+
+        assertThat(stale.merge(restored)).isEqualTo(restored.merge(stale));
+        assertThat(stale.merge(restored).openLosses()).isEmpty();
     }
 
     /** The sample of the optional field in format version 1. */

@@ -1,0 +1,117 @@
+package dev.outrigger.backup.internal.node.cluster;
+
+import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
+import dev.outrigger.backup.internal.operation.replacement.NewMember;
+import dev.outrigger.backup.internal.operation.replacement.NewMemberQuery;
+import dev.outrigger.backup.internal.operation.replacement.ReplacementState;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.log.Log;
+import dev.outrigger.naming.LibraryNames;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Asks other members for their route {@code /replacement}, which tells whether they have new state directories. Safe for use by many threads. */
+final class ReplacementQuery {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+    private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
+
+    private final ClusterContext cluster;
+    private final Supplier<LibraryNames> ownNames;
+
+    /** The prefix of this node's admin API. All members have the same prefix. */
+    private volatile String adminPrefix = "/api/v1";
+
+    ReplacementQuery(ClusterContext cluster, Supplier<LibraryNames> ownNames) {
+        this.cluster = cluster;
+        this.ownNames = ownNames;
+    }
+
+    void adminPrefix(String prefix) {
+        adminPrefix = prefix;
+    }
+
+    /** Asks all other members for their {@link ReplacementState}. */
+    NewClusterQuery.Answers states() {
+        Map<NodeAddress, URI> others;
+        try {
+            others = otherMembers();
+        } catch (IOException e) {
+            LOG.debug("The members are unknown", e);
+            return new NewClusterQuery.Answers(false, List.of(), true);
+        }
+        List<ReplacementState> states = new ArrayList<>();
+        for (Map.Entry<NodeAddress, URI> member : others.entrySet()) {
+            try {
+                Optional<JsonObject> state = field(member.getValue(), "state");
+                if (state.isEmpty()) {
+                    return new NewClusterQuery.Answers(true, List.of(), false);
+                }
+                states.add(ReplacementState.read(state.get()));
+            } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
+                LOG.debug("Member {} did not tell whether it is new", member.getKey(), e);
+            }
+        }
+        return new NewClusterQuery.Answers(false, states, states.isEmpty() && !others.isEmpty());
+    }
+
+    /** Answers a {@link NewMemberQuery}. */
+    Map<NodeAddress, Optional<NewMember>> newMembers(Set<NodeAddress> members) {
+        Map<NodeAddress, Optional<NewMember>> answers = new HashMap<>();
+        for (NodeAddress member : members) {
+            try {
+                URI sidecar = otherMembers().get(member);
+                if (sidecar != null) {
+                    answers.put(member, field(sidecar, "new_member").map(NewMember::read));
+                }
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("Member {} did not tell whether it is new", member, e);
+            }
+        }
+        return answers;
+    }
+
+    private Map<NodeAddress, URI> otherMembers() throws IOException {
+        Map<NodeAddress, URI> others = new TreeMap<>(HttpMemberClient.callHost(cluster.placement()::members));
+        others.remove(cluster.placement().self());
+        return others;
+    }
+
+    /** Returns empty also for a member of an earlier version, which lacks the field or the route. */
+    private Optional<JsonObject> field(URI sidecar, String name) throws IOException {
+        PeerClient.Response response = get(sidecar, namesOf(sidecar).adminPath("GET", "/replacement"));
+        // A proxy without a back end may answer 404 too.
+        if (response.status() == NOT_FOUND && get(sidecar, "/jobs?limit=1").status() == OK) {
+            return Optional.empty();
+        }
+        if (response.status() != OK) {
+            throw new PeerException(response.error());
+        }
+        return response.json().optionalObject(name);
+    }
+
+    /**
+     * Asks a member for the paths of the library's routes, which move if its host uses the same paths. If the member does not tell, as with an
+     * earlier release, assumes the same paths as on this node.
+     */
+    private LibraryNames namesOf(URI sidecar) throws IOException {
+        PeerClient.Response status = get(sidecar, "/status");
+        return status.status() == OK
+                ? LibraryNames.read(status.json(), adminPrefix).orElseGet(ownNames)
+                : ownNames.get();
+    }
+
+    private PeerClient.Response get(URI sidecar, String path) throws IOException {
+        return cluster.peerClient().send(sidecar, adminPrefix + path, new byte[0]);
+    }
+}

@@ -1,0 +1,266 @@
+package dev.outrigger.backup.internal.operation.replacement;
+
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.ReplicaDigest;
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.spi.ShardPlacement;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.log.Log;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lets a {@link NewMember} find out whether a shard has lost all its replicas. That is so if the shard has the same replicas as in its last backup,
+ * and all of them are new. A shard that has moved has other replicas.
+ *
+ * <p>A new member decides once, soon after its start and before it writes a shard to a backup. From then on it counts as an older member, so that
+ * the disks of all members can be replaced one after the other. Does nothing on a single node. Safe for use by many threads.
+ */
+public final class ShardLossDetector {
+
+    private static final Log LOG = Log.of("outrigger.backup");
+
+    private final LineageTracker tracker;
+    private final SharedLineage sharedLineage;
+    private final Optional<ShardPlacement> placement;
+    private final NewMemberQuery members;
+
+    /** The shards that the last comparison at each location has left undecided. */
+    private final Map<Location, List<Suspect>> undecided = new ConcurrentHashMap<>();
+
+    private enum Fate {
+        SURVIVED,
+        LOST,
+        /** A replica does not answer, and all others are new. */
+        SILENT_REPLICA,
+        UNKNOWN_PLACEMENT
+    }
+
+    /**
+     * A shard of this member that may have been lost.
+     *
+     * @param backup the last one that has the shard
+     * @param replicas empty if the host cannot tell them now
+     */
+    private record Suspect(TableName table, int shard, BackupEntry backup, Set<NodeAddress> replicas) {}
+
+    /** @param placement empty for a single node */
+    public ShardLossDetector(
+            LineageTracker tracker,
+            SharedLineage sharedLineage,
+            Optional<ShardPlacement> placement,
+            NewMemberQuery members) {
+        this.tracker = tracker;
+        this.sharedLineage = sharedLineage;
+        this.placement = placement;
+        this.members = members;
+    }
+
+    /** Tells whether this member has yet to compare its shards with the backups at a location. Does not block. */
+    boolean isPending(Location location) {
+        return pending(location).isPresent();
+    }
+
+    private Optional<NewMember> pending(Location location) {
+        return tracker.state().newMember().filter(self -> placement.isPresent() && !self.hasCompared(location));
+    }
+
+    /** Learns which members are older, which needs no store. One of them may lose its disk next, after it has passed its shards on. */
+    void meetMembers(Location location) throws InterruptedIOException {
+        if (isPending(location)) {
+            try {
+                ask(placement.orElseThrow().members().keySet());
+            } catch (Exception e) {
+                Interrupts.throwIfInterrupted(e);
+                LOG.debug("The members are unknown", e);
+            }
+        }
+    }
+
+    private Map<NodeAddress, Optional<NewMember>> ask(Set<NodeAddress> addresses) {
+        Set<NodeAddress> unknown = new TreeSet<>(addresses);
+        unknown.remove(placement.orElseThrow().self());
+        tracker.state().newMember().ifPresent(self -> unknown.removeAll(self.olderMembers()));
+        Map<NodeAddress, Optional<NewMember>> answers = members.ask(unknown);
+        tracker.olderMembersFound(answers.entrySet().stream()
+                .filter(answer -> answer.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
+        return answers;
+    }
+
+    /** Compares the shards of this member with their last backups at a location, and records a loss. */
+    void compare(BackupRepository repository, ScannedBackups backups) throws IOException {
+        Location location = repository.location();
+        Optional<NewMember> self = pending(location);
+        if (self.isEmpty()) {
+            undecided.remove(location);
+            return;
+        }
+        List<BackupEntry> earlier = backups.all().stream()
+                .filter(backup -> self.get().isNewerThan(location, backup.sequence()))
+                .toList();
+        List<Suspect> suspects = suspects(repository, earlier);
+        Map<NodeAddress, Optional<NewMember>> answers =
+                ask(suspects.stream().flatMap(each -> each.replicas().stream()).collect(Collectors.toSet()));
+        Set<NodeAddress> older = tracker.state().newMember().orElse(self.get()).olderMembers();
+        Map<Fate, List<Suspect>> byFate =
+                suspects.stream().collect(Collectors.groupingBy(suspect -> fate(suspect, location, older, answers)));
+        tracker.shardsLost(tables(byFate.getOrDefault(Fate.LOST, List.of())));
+        List<Suspect> left = Stream.of(Fate.SILENT_REPLICA, Fate.UNKNOWN_PLACEMENT)
+                .flatMap(fate -> byFate.getOrDefault(fate, List.of()).stream())
+                .toList();
+        undecided.put(location, left);
+        // If the whole cluster seems new, an older member may still return, and show that only some shards were lost.
+        boolean isFinal = left.isEmpty() && earlier.stream().noneMatch(tracker::isForeign);
+        // Share first, since the other replicas take a member that has decided for an older one.
+        if ((suspects.isEmpty() || sharedLineage.share()) && isFinal) {
+            tracker.shardsCompared(location);
+        }
+    }
+
+    /** Reads the last backup of each table. Adopted backups tell nothing, since other disks had their shards. */
+    private List<Suspect> suspects(BackupRepository repository, List<BackupEntry> newestFirst) throws IOException {
+        Lineage lineage = tracker.state().lineage();
+        Set<TableName> seen = new HashSet<>();
+        List<Suspect> suspects = new ArrayList<>();
+        for (BackupEntry backup : newestFirst) {
+            if (backup.stamp().filter(lineage::hasMade).isEmpty() || seen.containsAll(backup.tables())) {
+                continue;
+            }
+            for (ManifestTable table : tables(repository, backup)) {
+                if (!table.shards().isEmpty() && seen.add(table.name())) {
+                    suspects.addAll(suspects(table, backup));
+                }
+            }
+            if (backup.hasAllTables()) {
+                break; // Tables that only earlier backups have were dropped.
+            }
+        }
+        return suspects;
+    }
+
+    private static List<ManifestTable> tables(BackupRepository repository, BackupEntry backup) throws IOException {
+        try {
+            return repository
+                    .manifests()
+                    .backup(backup.id())
+                    .map(Manifest::tables)
+                    .orElse(List.of());
+        } catch (BadManifestException e) {
+            LOG.debug("The manifest of backup {} cannot be read any more", backup.id(), e);
+            return List.of();
+        }
+    }
+
+    private List<Suspect> suspects(ManifestTable table, BackupEntry backup) throws InterruptedIOException {
+        ShardPlacement host = placement.orElseThrow();
+        Optional<Set<Integer>> present = askHost(() -> host.shards(table.name()));
+        List<Suspect> suspects = new ArrayList<>();
+        for (ManifestShard shard : table.shards()) {
+            if (shard.replicas().isEmpty()
+                    || present.filter(ids -> !ids.contains(shard.id())).isPresent()) {
+                continue;
+            }
+            Set<NodeAddress> replicas =
+                    askHost(() -> host.replicas(table.name(), shard.id())).orElse(Set.of());
+            if (replicas.isEmpty()
+                    || (replicas.contains(host.self()) && shard.replicas().get().equals(ReplicaDigest.of(replicas)))) {
+                suspects.add(new Suspect(table.name(), shard.id(), backup, replicas));
+            }
+        }
+        return suspects;
+    }
+
+    private static <T> Optional<T> askHost(Callable<T> question) throws InterruptedIOException {
+        try {
+            return Optional.of(question.call());
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            LOG.debug("The placement of shards is unknown now", e);
+            return Optional.empty();
+        }
+    }
+
+    private Fate fate(
+            Suspect suspect, Location location, Set<NodeAddress> older, Map<NodeAddress, Optional<NewMember>> answers) {
+        if (suspect.replicas().isEmpty()) {
+            return Fate.UNKNOWN_PLACEMENT;
+        }
+        Set<NodeAddress> others = new HashSet<>(suspect.replicas());
+        others.remove(placement.orElseThrow().self());
+        // A new replica has the shard too if it has met an older one, which may have lost its disk since.
+        boolean hasSurvived = !Collections.disjoint(others, older)
+                || others.stream()
+                        .flatMap(other -> Stream.ofNullable(answers.get(other)))
+                        .anyMatch(answer -> answer.isEmpty()
+                                || !answer.get()
+                                        .isNewerThan(location, suspect.backup().sequence())
+                                || !Collections.disjoint(answer.get().olderMembers(), suspect.replicas()));
+        if (hasSurvived) {
+            return Fate.SURVIVED;
+        }
+        return answers.keySet().containsAll(others) ? Fate.LOST : Fate.SILENT_REPLICA;
+    }
+
+    private static Set<TableName> tables(List<Suspect> shards) {
+        return shards.stream().map(Suspect::table).collect(Collectors.toSet());
+    }
+
+    /** Tells whether the member must {@link #compare} before it writes some shards to a location. Does not block. */
+    boolean mustCompare(Location location, TableName table, List<Integer> shards) {
+        return isPending(location)
+                && (!undecided.containsKey(location)
+                        || !undecided(location, table, shards).isEmpty());
+    }
+
+    /**
+     * Decides about shards that this member is about to write. It leads them with a new disk, so they count as lost unless an older replica has
+     * answered.
+     *
+     * @throws BackupConflictException if the host cannot tell their replicas
+     */
+    void decide(Location location, TableName table, List<Integer> shards) throws IOException, BackupConflictException {
+        Optional<NewMember> self = pending(location);
+        // A backup from after this member's start shows that the shard has been passed on.
+        List<Suspect> left = undecided(location, table, shards).stream()
+                .filter(suspect -> self.isPresent()
+                        && suspect.backup().time().isBefore(self.get().since()))
+                .toList();
+        if (left.stream().anyMatch(suspect -> suspect.replicas().isEmpty())) {
+            throw new BackupConflictException(
+                    "This member has a new state directory, and its host cannot tell the replicas of table " + table
+                            + ". So it does not know whether its shards are empty. Repeat the request when the member has joined its cluster.");
+        }
+        if (!left.isEmpty()) {
+            tracker.shardsLost(Set.of(table));
+            sharedLineage.share();
+        }
+    }
+
+    private List<Suspect> undecided(Location location, TableName table, List<Integer> shards) {
+        return undecided.getOrDefault(location, List.of()).stream()
+                .filter(suspect -> suspect.table().equals(table) && shards.contains(suspect.shard()))
+                .toList();
+    }
+}
