@@ -164,7 +164,7 @@ final class ForeignBackupScan {
         List<WriterIndexEntry> unreadable = olderUnreadable(repository);
         if (foreign.isEmpty() && unreadable.isEmpty()) {
             toRestore = List.of();
-            if (before.isPresent()) {
+            if (before.isPresent() && !backups.awaitsAdoption(before.get())) {
                 endIfSettled(repository, backups, before.get());
             }
             return;

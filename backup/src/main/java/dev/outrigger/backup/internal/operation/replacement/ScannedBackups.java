@@ -147,6 +147,15 @@ final class ScannedBackups {
                 .filter(last -> !onlyRead && last > 0);
     }
 
+    /** Tells whether a restore from another location has adopted the backups of a notice. Its adoption here needs the notice to close the hold. */
+    boolean awaitsAdoption(NoticeCause cause) {
+        return contains(cause.backup())
+                && tracker.state()
+                        .adoption(location)
+                        .filter(PendingAdoption::isByRestore)
+                        .isPresent();
+    }
+
     /** Returns the hold that ends with a notice whose backups are no longer foreign. */
     Optional<Long> holdEndingWith(NoticeCause cause) {
         // Keep the hold if an older member has rejoined a cluster that seemed new, since later backups may be empty.
