@@ -61,7 +61,7 @@ record Adoptions(World world) {
             }
             Set<String> needed = neededBeside(
                     source, other -> other.equals(source) || (other.withoutNotice && !volume.mayOwn.contains(other)));
-            needed.remove(Operator.DROPPABLE);
+            needed.remove(Actions.DROPPABLE);
             if (volume.sources.keySet().containsAll(needed)) {
                 volume.needsRestore = false;
                 if (needed.stream().map(volume.sources::get).allMatch(each -> mayAdopt(volume, each))

@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +11,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,19 +41,19 @@ record Rules(World world) {
             }
         }
         if (!world.hadAccident) {
-            world.sites.forEach(this::checkNothingIsHoarded);
+            world.sites.forEach(new RetentionRules(world)::checkNothingIsHoarded);
         }
     }
 
     /** Returns whether a backup has appeared or disappeared. */
-    private boolean observe() throws Exception {
+    boolean observe() throws Exception {
         List<Backup> before = world.ofWriter();
         world.comeToRest();
         for (Node node : world.nodes) {
             node.stall.disarm();
             node.mayHaveShownNotice |= !node.volume.owned.containsAll(before) || node.showsNotice();
             noteRestores(node);
-            node.volume.moments.add(sides(node.volume.read()));
+            node.volume.moments.add(OrderRules.sides(node.volume.read()));
         }
         List<Backup> changed = world.changedBackups();
         List<Backup> made = changed.stream().filter(backup -> backup.exists).toList();
@@ -66,7 +64,7 @@ record Rules(World world) {
         world.nodes.forEach(this::noteAttempts);
         world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
         made.forEach(this::checkMade);
-        changed.stream().filter(backup -> !backup.exists).forEach(backup -> checkDeleted(backup, before));
+        changed.stream().filter(backup -> !backup.exists).forEach(backup -> new RetentionRules(world).checkDeleted(backup, before));
         for (Node node : world.nodes) {
             node.wasBackingUp = !node.unfinishedBackups().isEmpty();
             node.mayHaveShownNotice = node.showsNotice() || (node.mayHaveShownNotice && node.wasBackingUp);
@@ -131,55 +129,7 @@ record Rules(World world) {
                             && !node.volume.mayOwn.contains(other))
                     .forEach(backup.rivals::add);
         }
-        Map<String, String> sides = sides(backup.tables);
-        require(
-                node.volume.moments.stream()
-                        .anyMatch(moment -> moment.entrySet().containsAll(sides.entrySet())),
-                "a backup has data from both sides of a restore",
-                backup.tables);
-        node.volume.promised.getOrDefault(backup.id, Map.of()).forEach((name, table) -> {
-            Table saved = backup.tables.getOrDefault(name, table);
-            require(
-                    saved.side().equals(table.side()) && saved.rows().startsWith(table.rows()),
-                    "a backup lacks what was acknowledged before its request",
-                    table + " became " + saved);
-        });
-    }
-
-    private static Map<String, String> sides(Map<String, Table> tables) {
-        return tables.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, table -> table.getValue().side()));
-    }
-
-    private void checkDeleted(Backup backup, List<Backup> before) {
-        List<Node> deleters =
-                world.nodes.stream().filter(node -> node.hasExpired(backup)).toList();
-        world.log("  " + deleters + " has deleted " + backup);
-        require(!deleters.isEmpty(), "a backup is gone, and no rule has deleted it", backup);
-        for (Node node : deleters) {
-            Volume volume = node.volume;
-            require(volume.mayOwn.contains(backup), "retention has deleted a backup of other data", backup);
-            boolean hadNotice = before.stream()
-                    .anyMatch(other -> other.exists && other.isBeside(backup) && !volume.mayOwn.contains(other));
-            require(
-                    !hadNotice || (volume.madeSinceAdoption.contains(backup) && !backup.withoutNotice),
-                    "retention has deleted a backup from before the notice",
-                    backup);
-            long newer = world.backups.stream()
-                    .filter(other -> !other.equals(backup)
-                            && other.isBeside(backup)
-                            && other.sequence >= backup.sequence
-                            && volume.mayOwn.contains(other))
-                    .filter(other -> !volume.dismissed.contains(other)
-                            || volume.dismissed.contains(backup)
-                            || !volume.owned.contains(backup))
-                    .count();
-            require(
-                    newer >= (world.keepsDaily ? 1 : world.keep),
-                    "backups of other data have displaced a backup",
-                    backup);
-        }
+        new OrderRules(world).checkContent(node, backup);
     }
 
     private void checkNotice(Node node) {
@@ -228,15 +178,6 @@ record Rules(World world) {
         }
     }
 
-    private void checkNothingIsHoarded(Site site) {
-        List<Backup> whole = world.ofWriter().stream()
-                .filter(backup -> backup.site.equals(site) && backup.hasRule && backup.tables.size() > 1)
-                .toList();
-        // The store dates a new backup by the real clock. The calendar may also keep the oldest backup.
-        int allowed = world.keep + (world.keepsDaily ? 2 : 0);
-        require(whole.size() <= allowed, "retention keeps too much without an accident", whole);
-    }
-
     /** Checks that the first start after a success grants a job its time again. */
     void checkGrace(Node node, Node before) {
         boolean hadSucceeded = world.sites.stream()
@@ -249,43 +190,6 @@ record Rules(World world) {
                 !hadSucceeded || !node.failing.containsKey("backup-latest"),
                 "downtime makes a backup overdue",
                 node.failing);
-    }
-
-    /** Checks that a restore has changed nothing, unless it has ended a stall, so that the requested backups could run first. */
-    void checkRestoreWaits(Node node, Map<String, Table> before, List<TaskId> awaited) throws Exception {
-        observe();
-        // The jobs tell, since retention may already have deleted their backups.
-        require(
-                node.volume.read().equals(before)
-                        || node.running.jobs().stream()
-                                .filter(job -> awaited.contains(job.id()))
-                                .allMatch(job -> job.state() == TaskState.COMPLETED),
-                "a restore has overtaken a requested backup",
-                node);
-    }
-
-    /** Checks that the restores which have waited for canceled backups have completed, unless their own backup is gone. */
-    void checkReleased(Node node, Map<String, Backup> restoresByJob) {
-        for (Task job : node.running.jobs()) {
-            Backup source = restoresByJob.get(job.id().value());
-            require(
-                    source == null || !source.isVisible() || job.state() == TaskState.COMPLETED,
-                    "a cancellation has not released a restore",
-                    job.lastError());
-        }
-    }
-
-    /** Checks that no restore has replaced a table for which the backup that it has waited for has failed. */
-    void checkUnsavedTables(Node node, Map<String, Table> before, List<Backup> made) throws IOException {
-        Map<String, Table> after = node.volume.read();
-        for (Backup backup : made) {
-            if (backup.isPartial && backup.process() == node.process && node.volume.promised.containsKey(backup.id)) {
-                before.forEach((name, table) -> require(
-                        backup.tables.containsKey(name) || table.equals(after.get(name)),
-                        "a restore has replaced a table that its backup has not saved",
-                        name));
-            }
-        }
     }
 
     /** Checks that each node has made its scheduled backups since a moment. */
@@ -328,7 +232,7 @@ record Rules(World world) {
         }
     }
 
-    private static void require(boolean holds, String otherwise, Object details) {
+    static void require(boolean holds, String otherwise, Object details) {
         if (!holds) {
             throw new Violation(otherwise, details);
         }
