@@ -3,6 +3,12 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.store.AllowedLocations;
+import dev.outrigger.backup.store.FileLocation;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.store.file.DirectoryStore;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
@@ -20,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /** The backups of a node in a sidecar without a transport, with a clock that the test advances. */
 public final class RunningBackups {
@@ -27,8 +34,16 @@ public final class RunningBackups {
     private final TestSidecar sidecar = new TestSidecar();
     private final Backups backups;
 
-    public RunningBackups(BackupsBuilder builder, ManualClock clock) throws IOException {
-        backups = builder.clock(clock).nanoTime(clock).open();
+    /** @param stores wraps the store of each directory */
+    public RunningBackups(
+            BackupsBuilder builder, ManualClock clock, BiFunction<Location, ObjectStore, ObjectStore> stores)
+            throws IOException {
+        AllowedLocations roots = AllowedLocations.of(builder.roots);
+        backups = builder.clock(clock)
+                .nanoTime(clock)
+                .opener(location -> stores.apply(location, DirectoryStore.open((FileLocation) location, roots)))
+                .retryFor(OutageTracker.MAX_DURATION)
+                .open();
         backups.install(sidecar);
         sidecar.start();
     }

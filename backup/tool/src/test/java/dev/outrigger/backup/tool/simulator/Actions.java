@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.tool.Run;
+import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
 import dev.outrigger.task.Task;
@@ -29,9 +30,13 @@ final class Actions {
     /** The table that the host sometimes drops on purpose. */
     static final String DROPPABLE = "c";
 
-    private final World world;
-    private final Choices choices;
-    private final Rules rules;
+    /** The field of a request that subjects the backup to retention. */
+    static final String WITH_RULE = ",\"rule\":\"default\"";
+
+    final World world;
+    final Choices choices;
+    final Rules rules;
+
     private final OrderRules order;
     private final List<Volume> snapshots = new ArrayList<>();
 
@@ -55,7 +60,7 @@ final class Actions {
         for (Backup backup : world.visible()) {
             Path manifest = backup.site.manifest(backup.id);
             Files.writeString(manifest, Files.readString(manifest).replaceFirst("\"stamp\":\\{[^}]*},", ""));
-            Files.setLastModifiedTime(manifest, FileTime.from(backup.time));
+            Files.setLastModifiedTime(manifest, FileTime.from(backup.storedAt));
             backup.hasStamp = false;
         }
         world.start(World.WRITER, node.volume);
@@ -71,16 +76,22 @@ final class Actions {
     }
 
     void night(Node any) throws Exception {
-        world.log("night");
         Instant now = world.clock.instant();
         List<Node> able = world.nodes.stream()
                 .filter(node -> !node.running.waitsForRestore()
                         && node.unfinishedBackups().isEmpty())
                 .toList();
-        world.clock.advance(
-                Duration.between(now, now.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(26))));
+        beginNight();
         rules.check();
         rules.checkNight(able, now);
+    }
+
+    /** Advances the clock to the scheduled time of the next day. */
+    void beginNight() {
+        world.log("night");
+        Instant now = world.clock.instant();
+        world.clock.advance(
+                Duration.between(now, now.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(26))));
     }
 
     void fourNights(Node node) throws Exception {
@@ -102,15 +113,16 @@ final class Actions {
         requestBackup(
                 node,
                 (choices.oneIn(3) ? ",\"table_names\":[\"a\"]" : "")
-                        + (choices.oneIn(3) ? "" : ",\"rule\":\"default\""));
+                        + (choices.oneIn(3) ? "" : WITH_RULE));
     }
 
-    private void requestBackup(Node node, String fields) throws IOException {
+    void requestBackup(Node node, String fields) throws IOException {
         Site site = choices.pick(world.sites);
         String id = "b" + world.nextNumber();
         world.log("back up " + node + " to " + site + fields);
         if (node.volume.restores.isEmpty()) {
             node.volume.promised.put(id, node.volume.read());
+            world.requests.put(id, world.clock.instant());
         }
         node.running.send(Method.POST, "/backup?wait=0", request(site, id, fields));
     }
@@ -151,7 +163,7 @@ final class Actions {
     }
 
     /** Stops or kills a node, and returns what is left on its volume. */
-    private Volume end(Node node) throws Exception {
+    Volume end(Node node) throws Exception {
         Volume left = choices.oneIn(2) ? node.volume.copyTo(world.newPath()) : node.volume;
         world.stop(node);
         return left;
@@ -160,9 +172,16 @@ final class Actions {
     void restore(Node node) throws Exception {
         if (!world.visible().isEmpty() && node.volume.restores.isEmpty()) {
             Backup backup = choices.pick(world.visible());
-            String tables = choices.oneIn(3)
-                    ? ",\"table_names\":[\"" + choices.pick(List.copyOf(backup.tables.keySet())) + "\"]"
-                    : "";
+            restore(
+                    node,
+                    backup,
+                    choices.oneIn(3)
+                            ? ",\"table_names\":[\"" + choices.pick(List.copyOf(backup.tables.keySet())) + "\"]"
+                            : "");
+        }
+    }
+
+    void restore(Node node, Backup backup, String tables) throws Exception {
             List<TaskId> awaited = node.unfinishedBackups().stream()
                     .filter(job -> {
                         BackupRequest request = BackupRequest.decode(job.payload());
@@ -183,7 +202,6 @@ final class Actions {
                 rules.observe();
                 order.checkRestoreWaits(node, before, awaited);
             }
-        }
     }
 
     void dismiss(Node node) {
@@ -213,8 +231,11 @@ final class Actions {
     }
 
     private void runTool(Volume volume, boolean byId) throws IOException {
-        Optional<Backup> named =
-                byId && !world.visible().isEmpty() ? Optional.of(choices.pick(world.visible())) : Optional.empty();
+        runTool(volume, byId && !world.visible().isEmpty() ? Optional.of(choices.pick(world.visible())) : Optional.empty());
+    }
+
+    /** @param named empty to let the tool choose */
+    void runTool(Volume volume, Optional<Backup> named) throws IOException {
         Site site = named.map(backup -> backup.site).orElseGet(() -> choices.pick(world.sites));
         Run run = world.tool(
                 "restore",
@@ -260,7 +281,7 @@ final class Actions {
         for (Path path : paths) {
             FileTree.delete(path);
         }
-        volume.becomeNew(world.clock.instant());
+        volume.becomeNew(world.clock.instant(), world.ofWriter());
         if (choices.oneIn(3)) {
             runTool(volume, choices.oneIn(2));
         }
@@ -276,7 +297,9 @@ final class Actions {
         int snapshot = choices.next(snapshots.size());
         world.log("revert " + node + " to snapshot " + snapshot);
         world.stop(node);
-        world.start(World.WRITER, snapshots.get(snapshot).copyTo(world.newPath()));
+        Volume volume = snapshots.get(snapshot).copyTo(world.newPath());
+        volume.noteLoss(world.ofWriter());
+        world.start(World.WRITER, volume);
     }
 
     /** Starts a second node under the same name, or stops one of the two. */
@@ -292,6 +315,22 @@ final class Actions {
             Volume volume = world.newVolume();
             runTool(volume, false);
             world.start(World.WRITER, volume);
+        }
+    }
+
+    void lowerSetting(Node node) throws Exception {
+        restartWith(Given.LOWER, node);
+    }
+
+    void forgetSettings(Node node) throws Exception {
+        world.hadAccident = true;
+        restartWith(Given.NOTHING, node);
+    }
+
+    private void restartWith(Given given, Node node) throws Exception {
+        if (world.allowsSettings()) {
+            node.volume.given = given;
+            restart(node);
         }
     }
 
@@ -312,7 +351,7 @@ final class Actions {
             if (choices.oneIn(2)) {
                 night(node);
             } else {
-                requestBackup(node, ",\"rule\":\"default\"");
+                requestBackup(node, WITH_RULE);
             }
         }
     }

@@ -17,6 +17,7 @@ final class Backup {
     final boolean hasRule;
     final boolean isPartial;
     final Instant time;
+    final Instant storedAt;
     final Map<String, Table> tables;
 
     boolean exists = true;
@@ -33,6 +34,9 @@ final class Backup {
     /** The backups at its location that its node's data cannot have made or adopted, until somebody dismisses a notice. */
     final Set<Backup> rivals = new HashSet<>();
 
+    /** The sequence number of the last rival that existed when its node lost its data; 0 if there is none. */
+    long lastBeforeLoss;
+
     Backup(Site site, JsonObject manifest, Map<String, Table> tables) {
         this.id = manifest.string("backup_id");
         this.site = site;
@@ -42,12 +46,18 @@ final class Backup {
         this.hasRule = manifest.optionalString("rule").isPresent();
         this.isPartial = manifest.string("status").equals("partial");
         this.time = Instant.parse(manifest.string("timestamp"));
+        this.storedAt = site.storedAt(site.manifest(id).getFileName().toString());
         this.tables = tables;
     }
 
     /** Returns the process that has read its last table. */
     int process() {
         return tables.values().stream().mapToInt(Table::process).max().orElseThrow();
+    }
+
+    /** Tells whether this backup may be empty, because its node had lost the data of the other. */
+    boolean followsLossOf(Backup other) {
+        return !rivals.isEmpty() && other.sequence <= lastBeforeLoss;
     }
 
     boolean isVisible() {

@@ -6,7 +6,10 @@ import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.store.StoreErrorFormat;
+import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
+import dev.outrigger.settings.Settings;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
@@ -28,7 +31,12 @@ final class Node {
     final int process;
     final String writer;
     final Volume volume;
+    final Given given;
     final Stall stall = new Stall();
+
+    /** Is armed only while the next transfer is that of a restore. */
+    final Stall restoreStall = new Stall();
+
     final RunningBackups running;
 
     /** What the checks said when the node last came to rest. */
@@ -50,10 +58,14 @@ final class Node {
         this.process = process;
         this.writer = writer;
         this.volume = volume;
+        this.given = volume.given;
         this.clock = world.clock;
         volume.starts.add(clock.instant());
         if (world.isHostBusy) {
             stall.after(0);
+        }
+        if (world.areRestoresStuck) {
+            restoreStall.after(0);
         }
         tables = DirectoryTables.builder(volume.data(), table -> {}, table -> open(table.value()))
                 .open();
@@ -61,16 +73,20 @@ final class Node {
             open(table);
         }
         BackupsBuilder builder = Backups.builder(writer, "store", "1.0", tables, tables, volume.state())
-                .throttle(stall)
+                .throttle(restoreStall.and(stall))
                 .task(WAKE_UP, TaskOptions.defaults(), task -> TaskResult.none());
         world.sites.forEach(site -> builder.root(site.url()).policy(world.policy(site)));
-        running = new RunningBackups(world.waitsForRestore ? builder.waitForRestore() : builder, clock);
+        builder.settings(Settings.of(world.keep.settings(given)));
+        running = new RunningBackups(
+                world.waitsForRestore ? builder.waitForRestore() : builder,
+                clock,
+                (location, store) -> world.site(location).withClock(store));
     }
 
     private void open(String table) throws IOException {
         Path directory = volume.data().resolve(table);
         Path marker = directory.resolve(ToolRestore.FILE);
-        Table found = Files.exists(directory) ? Table.read(directory) : new Table(0, "created by " + process, "");
+        Table found = Files.exists(directory) ? Table.read(directory) : Table.createdBy(process);
         Table opened = new Table(
                 process,
                 Files.exists(marker) ? ToolRestore.restoreIn(Files.readString(marker)) : found.side(),
@@ -95,12 +111,18 @@ final class Node {
                 && jobs.stream().anyMatch(job -> isBackup(job) && !job.state().isFinal() && !job.cancelRequested());
         return jobs.stream()
                 .allMatch(job -> job.state().isFinal()
+                        || (restoreStall.isActive() && waitsWithRestore(job))
                         || (isStalled
                                 && isBackup(job)
                                 && (!job.cancelRequested() || (stall.hangs() && job.state() == TaskState.RUNNING)))
                         || (job.state() == TaskState.PENDING
                                 && job.due().isAfter(clock.instant())
                                 && (holdsBackRestores || mayPause || job.type().equals("schedule"))));
+    }
+
+    private boolean waitsWithRestore(Task job) {
+        return job.type().equals("restore")
+                || (isBackup(job) && job.state() == TaskState.PENDING && job.due().isAfter(clock.instant()));
     }
 
     /** Tells whether a job pauses after a failed request, as when a copy of the node has removed its files. Only time ends that. */
@@ -127,6 +149,15 @@ final class Node {
                 .toList();
     }
 
+    boolean hasUnfinishedJobs() {
+        return !unfinishedBackups().isEmpty() || !volume.restores.isEmpty();
+    }
+
+    boolean hasRequestedBackup() {
+        return unfinishedBackups().stream()
+                .anyMatch(job -> BackupRequest.decode(job.payload()).requester() != BackupRequest.Requester.SCHEDULE);
+    }
+
     boolean showsNotice() {
         return failing.containsKey("backup-replacement");
     }
@@ -148,6 +179,7 @@ final class Node {
 
     void close() throws Exception {
         stall.endHang();
+        restoreStall.endHang();
         running.close();
         tables.close();
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.simulator.Choices;
+import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import java.util.List;
 
 /** Chooses the {@link Actions} of a history at random. */
@@ -22,9 +23,10 @@ final class Operator {
             Actions::askTool,
             Actions::dropTable,
             Actions::runReplica,
+            Actions::lowerSetting,
             Actions::restoreWithTool);
     private static final List<Step> ACCIDENTS = List.of(
-            Actions::lose, Actions::lose, Actions::revert, Actions::copy, Actions::copy, Actions::toggleMount, Actions::stall, Actions::stall);
+            Actions::lose, Actions::lose, Scenarios::recoverLate, Scenarios::recoverLate, Actions::revert, Actions::copy, Actions::copy, Actions::toggleMount, Actions::stall, Actions::stall, StuckRestore::play, StuckRestore::play, Scenarios::startStaging, Scenarios::startStaging, Actions::forgetSettings);
     private static final List<Step> WHILE_STALLED = List.of(
             Actions::release,
             Actions::restore,
@@ -43,6 +45,9 @@ final class Operator {
             Actions::night,
             Actions::lose,
             Actions::askTool);
+
+    private static final List<Step> AFTER_ADOPTION = List.of(
+            Actions::night, Actions::backUp, Actions::restart, Scenarios::passAWeek, Scenarios::passAWeek, Actions::forgetSettings);
 
     private final World world;
     private final Choices choices;
@@ -73,6 +78,8 @@ final class Operator {
                 choices.pick(WHILE_STALLED).take(actions, node);
             } else if (node.showsNotice() && !choices.oneIn(3)) {
                 choices.pick(WHILE_NOTICED).take(actions, node);
+            } else if (!node.volume.adopted.isEmpty() && node.given == Given.LOWER && choices.oneIn(2)) {
+                choices.pick(AFTER_ADOPTION).take(actions, node);
             } else if (hasAccidents && choices.oneIn(3)) {
                 world.hadAccident = true;
                 choices.pick(ACCIDENTS).take(actions, node);
@@ -86,9 +93,13 @@ final class Operator {
     private void begin(boolean hasAccidents) throws Exception {
         Node first = world.start(World.WRITER, world.newVolume());
         rules.check();
-        for (int nights = choices.next(3); nights > 0; nights--) {
+        for (int nights = choices.next(4); nights > 0; nights--) {
             actions.write(first);
             actions.night(first);
+            if (choices.oneIn(3)) {
+                actions.requestBackup(first, Actions.WITH_RULE);
+                rules.check();
+            }
         }
         if (choices.oneIn(4)) {
             if (hasAccidents && choices.oneIn(2)) {

@@ -8,10 +8,17 @@ import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Checks the order of backups and restores. */
 record OrderRules(World world) {
+
+    void noteSides(Node node) throws IOException {
+        Map<String, String> sides = sides(node.volume.read());
+        node.volume.moments.add(sides);
+        sides.forEach((table, side) -> world.sides.putIfAbsent(table + " " + side, world.observedAt));
+    }
 
     void checkContent(Node node, Backup backup) {
         Map<String, String> sides = sides(backup.tables);
@@ -27,6 +34,39 @@ record OrderRules(World world) {
                     "a backup lacks what was acknowledged before its request",
                     table + " became " + saved);
         });
+    }
+
+    void checkDate(Backup backup) {
+        backup.tables.forEach((name, table) -> require(
+                !table.isRestored() || !backup.time.isBefore(world.sides.get(name + " " + table.side())),
+                "a backup is dated before the restore whose data it has",
+                backup + " of " + backup.time));
+        require(
+                world.requests.getOrDefault(backup.id, backup.time).equals(backup.time),
+                "a backup that has waited for no restore is not dated by its request",
+                backup + " of " + backup.time);
+    }
+
+    /**
+     * Checks what a node has done in the minute after a scheduled time, while its restore has made no progress.
+     *
+     * @param before the sides of its tables before the restore
+     */
+    void checkBesideStuckRestore(Node node, Map<String, String> before, List<Backup> made) throws IOException {
+        Set<Site> saved = made.stream()
+                .filter(backup -> backup.process() == node.process && backup.tables.size() > 1)
+                .map(backup -> backup.site)
+                .collect(Collectors.toSet());
+        if (!sides(node.volume.read()).equals(before)) {
+            require(saved.isEmpty(), "a backup has passed a restore that has replaced a table", node);
+        } else if (!node.running.waitsForRestore() && !node.stall.isActive()) {
+            require(
+                    saved.containsAll(world.sites),
+                    node.hasRequestedBackup()
+                            ? "a stuck restore holds up a requested backup, and with it the schedule"
+                            : "a stuck restore holds up a scheduled backup",
+                    node);
+        }
     }
 
     static Map<String, String> sides(Map<String, Table> tables) {

@@ -35,25 +35,29 @@ record Rules(World world) {
                 checkNotice(node);
                 checkWait(node);
                 checkOverdue(node);
+                new RetentionRules(world).checkRecord(node);
             }
             if (!world.hadAccident) {
                 require(node.failing.isEmpty(), "a check fails without an accident", node.failing);
             }
         }
-        if (!world.hadAccident) {
-            world.sites.forEach(new RetentionRules(world)::checkNothingIsHoarded);
-        }
     }
 
     /** Returns whether a backup has appeared or disappeared. */
     boolean observe() throws Exception {
+        OrderRules order = new OrderRules(world);
+        RetentionRules retention = new RetentionRules(world);
         List<Backup> before = world.ofWriter();
         world.comeToRest();
         for (Node node : world.nodes) {
-            node.stall.disarm();
+            node.restoreStall.disarm();
+            if (!node.restoreStall.isActive()) { // The stall is for the backup that passes the restore.
+                node.stall.disarm();
+            }
             node.mayHaveShownNotice |= !node.volume.owned.containsAll(before) || node.showsNotice();
             noteRestores(node);
-            node.volume.moments.add(OrderRules.sides(node.volume.read()));
+            order.noteSides(node);
+            retention.noteSettings(node);
         }
         List<Backup> changed = world.changedBackups();
         List<Backup> made = changed.stream().filter(backup -> backup.exists).toList();
@@ -64,11 +68,15 @@ record Rules(World world) {
         world.nodes.forEach(this::noteAttempts);
         world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
         made.forEach(this::checkMade);
-        changed.stream().filter(backup -> !backup.exists).forEach(backup -> new RetentionRules(world).checkDeleted(backup, before));
+        changed.stream().filter(backup -> !backup.exists).forEach(backup -> retention.checkDeleted(backup, before));
+        made.stream()
+                .filter(backup -> backup.writer.equals(World.WRITER))
+                .forEach(backup -> retention.checkNothingIsHoarded(maker(backup), backup.site));
         for (Node node : world.nodes) {
             node.wasBackingUp = !node.unfinishedBackups().isEmpty();
             node.mayHaveShownNotice = node.showsNotice() || (node.mayHaveShownNotice && node.wasBackingUp);
         }
+        world.observedAt = world.clock.instant();
         return !changed.isEmpty();
     }
 
@@ -128,8 +136,14 @@ record Rules(World world) {
                             && other.sequence <= backup.sequence
                             && !node.volume.mayOwn.contains(other))
                     .forEach(backup.rivals::add);
+            backup.lastBeforeLoss = backup.rivals.stream()
+                    .filter(node.volume.beforeLoss::contains)
+                    .mapToLong(rival -> rival.sequence)
+                    .max()
+                    .orElse(0);
         }
         new OrderRules(world).checkContent(node, backup);
+        new OrderRules(world).checkDate(backup);
     }
 
     private void checkNotice(Node node) {

@@ -3,15 +3,22 @@ package dev.outrigger.backup.tool.simulator;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A location, whose volume can be unmounted. The nodes then see the bare mount point, which keeps what they write there. */
 final class Site {
@@ -19,7 +26,13 @@ final class Site {
     final Path directory;
     boolean isMounted = true;
 
-    Site(Path directory) throws IOException {
+    private final InstantSource clock;
+
+    /** When each manifest was stored, on the volume and on the bare mount point. */
+    private final Map<String, Instant> stored = new ConcurrentHashMap<>();
+
+    Site(Path directory, InstantSource clock) throws IOException {
+        this.clock = clock;
         this.directory = Files.createDirectories(directory);
         Files.createDirectories(other(false));
     }
@@ -40,6 +53,29 @@ final class Site {
 
     Path manifest(String id) {
         return directory.resolve(new BackupNames(new BackupId(id)).manifest().value());
+    }
+
+    /** Returns when a manifest was first seen, which is in the step that has written it. */
+    Instant storedAt(String manifest) {
+        return stored.computeIfAbsent(isMounted + "/" + manifest, any -> clock.instant());
+    }
+
+    /** Returns a store that dates manifests by the simulated clock, since a directory has the real one. */
+    ObjectStore withClock(ObjectStore store) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("modifiedAt")
+                    && arguments[0] instanceof ObjectName name
+                    && BackupNames.idOfManifest(name).isPresent()) {
+                return store.modifiedAt(name).map(real -> storedAt(name.value()));
+            }
+            try {
+                return method.invoke(store, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (ObjectStore)
+                Proxy.newProxyInstance(ObjectStore.class.getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
     }
 
     /** Returns the manifests of the backups that exist, by id. */

@@ -15,9 +15,19 @@ record Table(int process, String side, String rows) {
 
     static final String FILE = "rows";
 
+    private static final String CREATED = "created by ";
+
+    static Table createdBy(int process) {
+        return new Table(0, CREATED + process, "");
+    }
+
     static Table read(Path directory) throws IOException {
         String[] lines = Files.readString(directory.resolve(FILE)).split("\n", -1);
         return new Table(Integer.parseInt(lines[0]), lines[1], lines[2]);
+    }
+
+    boolean isRestored() {
+        return !side.startsWith(CREATED);
     }
 
     void write(Path directory) throws IOException {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
@@ -59,6 +60,20 @@ final class Volume {
     /** How many backups the history had seen at the last restore. */
     int backupsAtRestore;
 
+    /** The backups of other data that existed when the data became new, or went back to a snapshot. */
+    final Set<Backup> beforeLoss = new HashSet<>();
+
+    /** What the last restore that has certainly adopted backups has adopted, and when. */
+    final Set<Backup> adopted = new HashSet<>();
+
+    Instant adoptedAt = Instant.EPOCH;
+
+    /** No restore has adopted a backup later than this. */
+    Instant mayHaveAdoptedAt = Instant.EPOCH;
+
+    /** The settings of the next start. */
+    Given given = Given.ORIGINAL;
+
     final NavigableSet<Instant> starts = new TreeSet<>();
 
     /** When its node was last seen waiting for a restore, which pauses the schedule. */
@@ -85,11 +100,19 @@ final class Volume {
     }
 
     /** Notes that the data or the state directory is gone. */
-    void becomeNew(Instant now) {
-        Stream.of(owned, mayOwn, begun, made, dismissed, madeSinceAdoption).forEach(Set::clear);
+    void becomeNew(Instant now, List<Backup> existing) {
+        Stream.of(owned, mayOwn, begun, made, dismissed, madeSinceAdoption, adopted)
+                .forEach(Set::clear);
+        noteLoss(existing);
+        adoptedAt = Instant.EPOCH;
         Stream.of(sources, restores, promised).forEach(Map::clear);
         waitsForUntil = now;
         needsRestore = true;
+    }
+
+    void noteLoss(List<Backup> existing) {
+        beforeLoss.clear();
+        existing.stream().filter(backup -> !mayOwn.contains(backup)).forEach(beforeLoss::add);
     }
 
     /** Takes a snapshot, which is what a crash at this moment would leave. */
@@ -115,6 +138,11 @@ final class Volume {
         copy.moments.addAll(moments);
         copy.needsRestore = needsRestore;
         copy.backupsAtRestore = backupsAtRestore;
+        copy.beforeLoss.addAll(beforeLoss);
+        copy.adopted.addAll(adopted);
+        copy.adoptedAt = adoptedAt;
+        copy.mayHaveAdoptedAt = mayHaveAdoptedAt;
+        copy.given = given;
         copy.starts.addAll(starts);
         copy.pausedAt = pausedAt;
         return copy;

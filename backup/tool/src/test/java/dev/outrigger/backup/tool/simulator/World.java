@@ -3,7 +3,9 @@ package dev.outrigger.backup.tool.simulator;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.tool.Run;
+import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
@@ -13,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,13 +43,27 @@ final class World {
     final List<Backup> backups = new ArrayList<>();
     final List<String> history = new ArrayList<>();
     final boolean waitsForRestore;
-    final boolean keepsDaily;
-    final int keep;
+    final KeepSettings keep;
+
+    /** When each backup was requested that had no restore to wait for, by its id. */
+    final Map<String, Instant> requests = new HashMap<>();
+
+    /** For each side of a table, the last time at which it did not exist yet. */
+    final Map<String, Instant> sides = new HashMap<>();
+
+    /** When the nodes were last seen at rest. */
+    Instant observedAt = Instant.EPOCH;
 
     boolean hadAccident;
 
     /** Whether the first transfer of a node that starts now stalls. */
     boolean isHostBusy;
+
+    /** Whether the restore of a node that starts now stalls. */
+    boolean areRestoresStuck;
+
+    /** Whether a node has had the lower setting at a time at which it may record it. */
+    boolean mayHaveRecordedLower;
 
     private final Path home;
     private final boolean isIncremental;
@@ -54,19 +72,29 @@ final class World {
     World(Path home, Choices choices) throws IOException {
         this.home = home;
         waitsForRestore = choices.oneIn(2);
-        keepsDaily = choices.oneIn(3);
-        keep = 1 + choices.next(2);
         isIncremental = choices.oneIn(4);
         for (String name : choices.oneIn(3) ? List.of("near", "far") : List.of("near")) {
-            sites.add(new Site(home.resolve(name)));
+            sites.add(new Site(home.resolve(name), clock));
         }
-        log("at " + sites + (keepsDaily ? ", keep daily " : ", keep last ") + keep
-                + (isIncremental ? ", incremental" : "") + (waitsForRestore ? ", wait" : ""));
+        keep = KeepSettings.choose(choices, allowsSettings());
+        log("at " + sites + ", " + keep + (isIncremental ? ", incremental" : "") + (waitsForRestore ? ", wait" : ""));
+    }
+
+    /** A host with several policies refuses the settings of a policy. */
+    boolean allowsSettings() {
+        return sites.size() == 1;
+    }
+
+    Site site(Location location) {
+        return sites.stream()
+                .filter(site -> site.url().equals(location.toString()))
+                .findFirst()
+                .orElseThrow();
     }
 
     BackupPolicy policy(Site site) {
         BackupPolicy nightly = BackupPolicy.at(site.url()).backupAt("02:00", Duration.ZERO);
-        BackupPolicy kept = keepsDaily ? nightly.keepDaily(keep) : nightly.keepLast(keep);
+        BackupPolicy kept = keep.ofHost().addTo(nightly);
         return isIncremental ? kept.incremental(3) : kept;
     }
 
@@ -84,7 +112,7 @@ final class World {
 
     Volume newVolume() {
         Volume volume = new Volume(newPath());
-        volume.becomeNew(clock.instant());
+        volume.becomeNew(clock.instant(), ofWriter());
         return volume;
     }
 
@@ -110,7 +138,7 @@ final class World {
         clock.advance(Duration.ofSeconds(1));
         Node node = new Node(this, nextNumber(), writer, volume);
         nodes.add(node);
-        log("  starts as " + node);
+        log("  starts as " + node + (node.given == Given.ORIGINAL ? "" : " with " + keep.settings(node.given)));
         return node;
     }
 
@@ -190,7 +218,7 @@ final class World {
                     .toList()) {
                 Backup backup = new Backup(site, manifest, extract(site, manifest.string("backup_id")));
                 Files.setLastModifiedTime(
-                        site.manifest(backup.id), FileTime.from(backup.time)); // The clock of the store.
+                        site.manifest(backup.id), FileTime.from(backup.storedAt)); // For the tool.
                 backups.add(backup);
                 changed.add(backup);
             }

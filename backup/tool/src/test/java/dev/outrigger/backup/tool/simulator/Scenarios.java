@@ -1,0 +1,90 @@
+package dev.outrigger.backup.tool.simulator;
+
+import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Sequences of {@link Actions} that are common in life, and that chance would seldom put together. */
+final class Scenarios {
+
+    private Scenarios() {}
+
+    /** Loses the disk, and restores a real backup only after the empty node has made backups. */
+    static void recoverLate(Actions actions, Node lost) throws Exception {
+        World world = actions.world;
+        List<Backup> real = world.ofWriter().stream()
+                .filter(backup -> backup.isVisible() && backup.withoutNotice)
+                .toList();
+        world.log("lose the disk of " + lost);
+        world.stop(lost);
+        Volume volume = world.newVolume();
+        volume.given = lost.given;
+        Node empty = world.start(World.WRITER, volume);
+        actions.rules.check();
+        for (int backups = 1 + actions.choices.next(3); backups > 0; backups--) {
+            actions.write(empty);
+            actions.night(empty);
+            if (empty.running.waitsForRestore()) {
+                actions.requestBackup(empty, Actions.WITH_RULE);
+                actions.rules.check();
+            }
+        }
+        List<Backup> left = real.stream().filter(Backup::isVisible).toList();
+        if (!left.isEmpty()) {
+            Node restored = restore(actions, empty, actions.choices.pick(left));
+            actions.rules.check();
+            actions.requestBackup(restored, actions.choices.oneIn(4) ? ",\"table_names\":[\"a\"]" + Actions.WITH_RULE : Actions.WITH_RULE);
+        }
+    }
+
+    private static Node restore(Actions actions, Node node, Backup backup) throws Exception {
+        if (actions.choices.oneIn(2)) {
+            actions.world.log("stop " + node + " for the tool");
+            Volume volume = actions.end(node);
+            actions.runTool(volume, Optional.of(backup));
+            return actions.world.start(World.WRITER, volume);
+        }
+        actions.restore(node, backup, "");
+        return node;
+    }
+
+    /** Starts a copy that has a lower setting. If the original then ends, the copy was its replacement. */
+    static void startStaging(Actions actions, Node original) throws Exception {
+        World world = actions.world;
+        if (!world.allowsSettings() || world.nodes.size() > 1) {
+            return;
+        }
+        world.log("start a staging system");
+        Volume volume = world.newVolume();
+        volume.given = Given.LOWER;
+        boolean byRoute = actions.choices.oneIn(2);
+        if (!byRoute) {
+            actions.runTool(volume, Optional.empty());
+        }
+        Node copy = world.start(World.WRITER, volume);
+        actions.rules.check();
+        Optional<Backup> newest =
+                world.ofWriter().stream().filter(Backup::isVisible).reduce((older, newer) -> newer);
+        if (byRoute && newest.isPresent()) {
+            actions.restore(copy, newest.get(), "");
+            actions.rules.check();
+        }
+        if (actions.choices.oneIn(2)) {
+            world.log("remove " + original);
+            world.stop(original);
+        }
+    }
+
+    /** Lets so many days pass that an adoption is still recent, or no longer. Nightly backups would displace all that it has adopted. */
+    static void passAWeek(Actions actions, Node node) throws Exception {
+        World world = actions.world;
+        if (world.nodes.size() == 1 && !node.hasUnfinishedJobs()) {
+            Duration down = Duration.ofDays(actions.choices.oneIn(2) ? 7 : 6).plusHours(2);
+            world.log("leave " + node + " down for " + down.toDays() + " days");
+            Volume volume = actions.end(node);
+            world.clock.advance(down);
+            world.start(World.WRITER, volume);
+        }
+    }
+}
