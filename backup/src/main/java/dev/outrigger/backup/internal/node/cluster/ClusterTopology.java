@@ -65,8 +65,7 @@ public final class ClusterTopology implements Topology {
         this.testRestore = new MemberTestRestore(services.restore(), placement);
         this.shardHandler = new ShardBackupHandler(
                 services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
-        this.members = new HttpMemberClient(
-                cluster, services.queue(), shardHandler, services.backup().names());
+        this.members = new HttpMemberClient(cluster, services.queue(), shardHandler);
         this.replacementQuery = new ReplacementQuery(cluster, services.backup().names());
         this.restores = new ClusterRestores(
                 services,

@@ -15,8 +15,6 @@ import dev.outrigger.backup.internal.node.http.JobJson;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
-import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
-import dev.outrigger.backup.internal.operation.replacement.ReplacementState;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
@@ -25,7 +23,6 @@ import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.log.Log;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.text.IoCause;
@@ -39,9 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 
 /** Calls the members that the host's placement lists: this member directly, the others by HTTP. */
 public final class HttpMemberClient implements MemberClient {
@@ -64,18 +59,15 @@ public final class HttpMemberClient implements MemberClient {
     private final ClusterContext cluster;
     private final TaskQueue queue;
     private final ShardBackupHandler shardHandler;
-    private final Supplier<LibraryNames> ownNames;
 
     /** The prefix of this node's admin API. All members have the same prefix. */
     private volatile String adminPrefix = "/api/v1";
 
-    HttpMemberClient(
-            ClusterContext cluster, TaskQueue queue, ShardBackupHandler shardHandler, Supplier<LibraryNames> ownNames) {
+    HttpMemberClient(ClusterContext cluster, TaskQueue queue, ShardBackupHandler shardHandler) {
         this.cluster = cluster;
         this.placement = cluster.placement();
         this.queue = queue;
         this.shardHandler = shardHandler;
-        this.ownNames = ownNames;
     }
 
     void adminPrefix(String prefix) {
@@ -248,56 +240,6 @@ public final class HttpMemberClient implements MemberClient {
             LOG.debug("Member {} did not respond", member, e);
             return false;
         }
-    }
-
-    /** Asks all other members for their {@link ReplacementState}. A member of an earlier version does not have the route. */
-    NewClusterQuery.Answers replacements() {
-        Set<NodeAddress> others;
-        try {
-            others = new TreeSet<>(callHost(placement::members).keySet());
-            others.remove(placement.self());
-        } catch (IOException e) {
-            LOG.debug("The members are unknown", e);
-            return new NewClusterQuery.Answers(false, List.of(), true);
-        }
-        List<ReplacementState> states = new ArrayList<>();
-        for (NodeAddress member : others) {
-            try {
-                Optional<ReplacementState> state = replacement(member);
-                if (state.isEmpty()) {
-                    return new NewClusterQuery.Answers(true, List.of(), false);
-                }
-                states.add(state.get());
-            } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
-                LOG.debug("Member {} did not tell whether it is new", member, e);
-            }
-        }
-        return new NewClusterQuery.Answers(false, states, states.isEmpty() && !others.isEmpty());
-    }
-
-    private Optional<ReplacementState> replacement(NodeAddress member) throws IOException {
-        PeerClient.Response response = send(member, namesOf(member).adminPath("GET", "/replacement"), new byte[0]);
-        // A proxy without a back end may answer 404 too.
-        if (response.status() == NOT_FOUND
-                && send(member, "/jobs?limit=1", new byte[0]).status() == OK) {
-            return Optional.empty();
-        }
-        if (response.status() != OK) {
-            throw new PeerException(response.error());
-        }
-        Optional<JsonObject> state = response.json().optionalObject("state");
-        return state.isPresent() ? Optional.of(ReplacementState.read(state.get())) : Optional.empty();
-    }
-
-    /**
-     * Asks a member for the paths of the library's routes, which move if its host uses the same paths. If the member does not tell, as with an
-     * earlier release, assumes the same paths as on this node.
-     */
-    private LibraryNames namesOf(NodeAddress member) throws IOException {
-        PeerClient.Response status = send(member, "/status", new byte[0]);
-        return status.status() == OK
-                ? LibraryNames.read(status.json(), adminPrefix).orElseGet(ownNames)
-                : ownNames.get();
     }
 
     /** Sends a request to a path below the prefix of the admin API. */

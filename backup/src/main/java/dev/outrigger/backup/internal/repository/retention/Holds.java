@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The {@linkplain HoldName holds} of a writer at a location, as they were when they were read. Immutable.
@@ -90,7 +89,7 @@ public final class Holds {
         return holds.stream().map(HoldName::sequence).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Reads the interim records, and returns what they and these holds tell. */
+    /** Returns what these holds and the interim records tell. Reads the records later, since one is written before its hold is removed. */
     public DataLossHistory readLosses() throws IOException {
         return new DataLossHistory(names, listInterimRecords());
     }
@@ -98,12 +97,6 @@ public final class Holds {
     /** Returns the sequence numbers of the holds after which nothing was restored. */
     public NavigableSet<Long> readOpen() throws IOException {
         return names.isEmpty() ? new TreeSet<>() : readLosses().open();
-    }
-
-    /** Returns the interim backups of all losses. Reads the records after the holds, since a record is written before its hold is removed. */
-    List<InterimRecordName> readInterims() throws IOException {
-        return Stream.concat(names.stream().map(InterimRecordName::of), listInterimRecords().stream())
-                .toList();
     }
 
     private List<InterimRecordName> listInterimRecords() throws IOException {
