@@ -32,7 +32,7 @@ final class Branches implements ParallelCalls.Scheduler {
 
     private static final int STUCK_SECONDS = 15;
 
-    private final StoreWaitTracker watch = StoreWaitTracker.scheduledBy(this);
+    private final StoreWaitTracker storeWaits = StoreWaitTracker.scheduledBy(this);
     private final Random random;
     private final Executor threads;
     private final Coverage coverage;
@@ -63,7 +63,7 @@ final class Branches implements ParallelCalls.Scheduler {
 
     /** Runs the work of the process. */
     void run(SimulatedProcess.Work work) throws Exception {
-        watch.run(() -> {
+        storeWaits.run(() -> {
             work.run();
             return true;
         });

@@ -49,7 +49,7 @@ public interface JobControl {
     }
 
     /** Returns the tracker that tells whether the job is only waiting for its store. */
-    default StoreWaitTracker watch() {
+    default StoreWaitTracker storeWaits() {
         return StoreWaitTracker.NONE;
     }
 
@@ -60,7 +60,7 @@ public interface JobControl {
      */
     default void awaitSlot() {
         throwIfStopped();
-        watch().awaitSlot(this);
+        storeWaits().awaitSlot(this);
     }
 
     /** Writes a line to the job's log. */

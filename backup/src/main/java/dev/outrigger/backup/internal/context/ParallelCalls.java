@@ -131,8 +131,8 @@ public final class ParallelCalls {
     }
 
     private static <T> FutureTask<T> task(Callable<T> call, Failures failures) {
-        StoreWaitTracker watch = StoreWaitTracker.current();
-        return new FutureTask<>(() -> failures.callUnlessFailed(() -> watch.run(call::call)));
+        StoreWaitTracker storeWaits = StoreWaitTracker.current();
+        return new FutureTask<>(() -> failures.callUnlessFailed(() -> storeWaits.run(call::call)));
     }
 
     private static <T> List<T> results(List<? extends Future<T>> ended, Failures failures) throws Exception {

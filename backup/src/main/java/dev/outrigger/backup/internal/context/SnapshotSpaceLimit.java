@@ -117,8 +117,8 @@ public final class SnapshotSpaceLimit {
         public void awaitRoom() {
             // The host may block this snapshot until another is closed, so the job of that one must be able to go on.
             try {
-                job.watch().await(job, () -> {
-                    job.watch().releaseSlot(); // Each time, since a table that still runs takes it again.
+                job.storeWaits().await(job, () -> {
+                    job.storeWaits().releaseSlot(); // Each time, since a table that still runs takes it again.
                     return tryEnter();
                 });
             } finally {
@@ -160,7 +160,7 @@ public final class SnapshotSpaceLimit {
         /** Tells whether other backups need not yield to this one. */
         private boolean waits() {
             return !JobPrecedence.NEW_SNAPSHOT_TO_OTHER_BACKUP.yieldsWhile(
-                    waitsForRoom ? Activity.WAITS_FOR_SPACE : job.watch().activity());
+                    waitsForRoom ? Activity.WAITS_FOR_SPACE : job.storeWaits().activity());
         }
 
         private boolean leaveRoom(List<Share> others) {

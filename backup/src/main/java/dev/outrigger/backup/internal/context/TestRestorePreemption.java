@@ -37,7 +37,7 @@ public final class TestRestorePreemption {
      * @throws JobStoppedException if the job must stop
      */
     public void awaitOtherRestores(JobControl job, String shortage) {
-        StoreWaitTracker own = job.watch();
+        StoreWaitTracker own = job.storeWaits();
         synchronized (this) {
             lackingSpace.add(own);
         }

@@ -31,7 +31,7 @@ public final class TaskJobControl implements JobControl {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final TaskContext context;
-    private final StoreWaitTracker watch = StoreWaitTracker.current();
+    private final StoreWaitTracker storeWaits = StoreWaitTracker.current();
     private final Listener listener;
     private final BooleanSupplier valid;
     private final JobProgress progress; // guarded by itself
@@ -104,7 +104,7 @@ public final class TaskJobControl implements JobControl {
 
     @Override
     public void waiting(String reason) {
-        if (watch.setFailing(true)) {
+        if (storeWaits.setFailing(true)) {
             LogEntry.warn(LOG)
                     .with("task", task().id())
                     .with("type", task().type())
@@ -115,12 +115,12 @@ public final class TaskJobControl implements JobControl {
 
     @Override
     public void resumed() {
-        watch.setFailing(false);
+        storeWaits.setFailing(false);
     }
 
     @Override
-    public StoreWaitTracker watch() {
-        return watch;
+    public StoreWaitTracker storeWaits() {
+        return storeWaits;
     }
 
     private static void unlessStopped(Runnable report) {

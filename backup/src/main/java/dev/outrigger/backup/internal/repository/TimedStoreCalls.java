@@ -71,8 +71,8 @@ public final class TimedStoreCalls {
         if (Collections.frequency(abandoned.values(), location) >= MAX_ABANDONED) {
             throw silence(location, "several earlier requests");
         }
-        StoreWaitTracker watch = new StoreWaitTracker(nanoTime);
-        FutureTask<T> result = new FutureTask<>(() -> watch.<T, Exception>run(check::run));
+        StoreWaitTracker storeWaits = new StoreWaitTracker(nanoTime);
+        FutureTask<T> result = new FutureTask<>(() -> storeWaits.<T, Exception>run(check::run));
         DaemonThreadPool thread = DaemonThreadPool.of("store-check", 1);
         thread.execute(() -> {
             try {
@@ -81,17 +81,17 @@ public final class TimedStoreCalls {
                     undo.run();
                 }
             } finally {
-                abandoned.remove(watch);
+                abandoned.remove(storeWaits);
             }
         });
         try {
-            if (!StoreWaitTracker.current().call(() -> await(thread, watch, timeout))
-                    && giveUp(location, watch, result)) {
+            if (!StoreWaitTracker.current().call(() -> await(thread, storeWaits, timeout))
+                    && giveUp(location, storeWaits, result)) {
                 throw silence(location, "for " + timeout.toSeconds() + " seconds");
             }
             return result.get();
         } catch (InterruptedException e) {
-            giveUp(location, watch, result);
+            giveUp(location, storeWaits, result);
             throw Interrupts.toIoException(e);
         } catch (ExecutionException e) {
             throw TimedStoreCalls.<E>failureOf(e);
@@ -99,15 +99,15 @@ public final class TimedStoreCalls {
     }
 
     /** Returns false if the store is silent for too long. */
-    private boolean await(DaemonThreadPool thread, StoreWaitTracker watch, Duration timeout)
+    private boolean await(DaemonThreadPool thread, StoreWaitTracker storeWaits, Duration timeout)
             throws InterruptedException {
         Optional<Lane> relieved = Optional.empty();
         try {
             while (!thread.close(POLL)) {
-                if (watch.isSilentFor(timeout)) {
+                if (storeWaits.isSilentFor(timeout)) {
                     return false;
                 }
-                if (relieved.isEmpty() && watch.isSilentFor(SPARE_AFTER)) {
+                if (relieved.isEmpty() && storeWaits.isSilentFor(SPARE_AFTER)) {
                     relieved = lane;
                     relieved.map(Lane::addThread).ifPresent(Runnable::run);
                 }
@@ -119,12 +119,12 @@ public final class TimedStoreCalls {
     }
 
     /** Returns false if the check has just ended. */
-    private boolean giveUp(Location location, StoreWaitTracker watch, Future<?> result) {
-        abandoned.put(watch, location);
+    private boolean giveUp(Location location, StoreWaitTracker storeWaits, Future<?> result) {
+        abandoned.put(storeWaits, location);
         boolean isGivenUp = result.cancel(false);
-        watch.end();
+        storeWaits.end();
         if (!isGivenUp) {
-            abandoned.remove(watch);
+            abandoned.remove(storeWaits);
         }
         return isGivenUp;
     }

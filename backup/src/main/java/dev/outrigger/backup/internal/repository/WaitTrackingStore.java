@@ -33,15 +33,15 @@ import java.util.function.Function;
  */
 final class WaitTrackingStore extends ReadForwardingStore implements PatientStore {
 
-    private final StoreWaitTracker watch;
+    private final StoreWaitTracker storeWaits;
     private final int maxParallelRequests;
     private final Consumer<ObjectName> changed;
 
     private WaitTrackingStore(
-            ObjectStore store, StoreWaitTracker watch, int maxParallelRequests, Consumer<ObjectName> changed) {
+            ObjectStore store, StoreWaitTracker storeWaits, int maxParallelRequests, Consumer<ObjectName> changed) {
         super(store);
         this.maxParallelRequests = maxParallelRequests;
-        this.watch = watch;
+        this.storeWaits = storeWaits;
         this.changed = changed;
     }
 
@@ -56,11 +56,13 @@ final class WaitTrackingStore extends ReadForwardingStore implements PatientStor
             int maxParallelRequests,
             Consumer<ObjectName> changed)
             throws IOException {
-        StoreWaitTracker watch = StoreWaitTracker.current();
-        ObjectStore store = watch.call(() -> opener.open(location));
+        StoreWaitTracker storeWaits = StoreWaitTracker.current();
+        ObjectStore store = storeWaits.call(() -> opener.open(location));
         return new WaitTrackingStore(
-                        store instanceof ReportingStore reporting ? reporting.reportingTo(watch::markActive) : store,
-                        watch,
+                        store instanceof ReportingStore reporting
+                                ? reporting.reportingTo(storeWaits::markActive)
+                                : store,
+                        storeWaits,
                         maxParallelRequests,
                         changed)
                 .hurriedBy(() -> false);
@@ -71,8 +73,8 @@ final class WaitTrackingStore extends ReadForwardingStore implements PatientStor
     public ObjectStore hurriedBy(BooleanSupplier mustStop) {
         return store instanceof PatientStore patient
                 ? new WaitTrackingStore(
-                        patient.hurriedBy(() -> watch.hasEnded() || mustStop.getAsBoolean()),
-                        watch,
+                        patient.hurriedBy(() -> storeWaits.hasEnded() || mustStop.getAsBoolean()),
+                        storeWaits,
                         maxParallelRequests,
                         changed)
                 : this;
@@ -170,13 +172,13 @@ final class WaitTrackingStore extends ReadForwardingStore implements PatientStor
 
     @Override
     public Function<ObjectName, Optional<StoredObject>> quickLookup() {
-        Function<ObjectName, Optional<StoredObject>> lookup = watch.call(store::quickLookup);
-        return name -> watch.call(() -> lookup.apply(name));
+        Function<ObjectName, Optional<StoredObject>> lookup = storeWaits.call(store::quickLookup);
+        return name -> storeWaits.call(() -> lookup.apply(name));
     }
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new WaitTrackingStore(watch.call(store::pieces), watch, maxParallelRequests, piece -> {});
+        return new WaitTrackingStore(storeWaits.call(store::pieces), storeWaits, maxParallelRequests, piece -> {});
     }
 
     @Override
@@ -209,14 +211,14 @@ final class WaitTrackingStore extends ReadForwardingStore implements PatientStor
     }
 
     private <T> T ask(StoreWaitTracker.Call<T, IOException> request) throws IOException {
-        if (watch.hasEnded()) {
+        if (storeWaits.hasEnded()) {
             throw new StoreException(StoreException.Kind.WAIT, "The store has answered too late.", "Try again.");
         }
-        return watch.call(request);
+        return storeWaits.call(request);
     }
 
     private Visitor watched(Visitor visitor) {
-        return object -> watch.callBack(() -> {
+        return object -> storeWaits.callBack(() -> {
             visitor.visit(object);
             return true;
         });
@@ -241,7 +243,7 @@ final class WaitTrackingStore extends ReadForwardingStore implements PatientStor
 
         @Override
         public void close() throws IOException {
-            watch.call(asCall(in::close));
+            storeWaits.call(asCall(in::close));
         }
     }
 
@@ -283,7 +285,7 @@ final class WaitTrackingStore extends ReadForwardingStore implements PatientStor
 
         @Override
         protected void release(boolean committed) throws IOException {
-            watch.call(asCall(sink::close));
+            storeWaits.call(asCall(sink::close));
         }
     }
 }

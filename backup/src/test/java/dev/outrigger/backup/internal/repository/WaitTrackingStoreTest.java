@@ -18,18 +18,18 @@ class WaitTrackingStoreTest {
     @Test
     void eachFileOfADirectoryEndsASilenceEvenIfItIsNotWanted(@TempDir Path root) throws IOException {
         AtomicLong now = new AtomicLong();
-        StoreWaitTracker watch = new StoreWaitTracker(() -> now.addAndGet(StoreWaitTracker.MAX_SILENCE.toNanos()));
+        StoreWaitTracker storeWaits = new StoreWaitTracker(() -> now.addAndGet(StoreWaitTracker.MAX_SILENCE.toNanos()));
         Location location = Location.parse(root.toString());
-        ObjectStore store =
-                watch.run(() -> WaitTrackingStore.open(any -> TestDirectoryStore.open(root), location, 1, name -> {}));
+        ObjectStore store = storeWaits.run(
+                () -> WaitTrackingStore.open(any -> TestDirectoryStore.open(root), location, 1, name -> {}));
         ObjectStore pieces = store.pieces();
         for (int i = 0; i < 5; i++) {
             pieces.putIfAbsent(new ObjectName("file-" + i), new byte[1]);
         }
-        long before = watch.endedWaits();
+        long before = storeWaits.endedWaits();
 
         assertThat(pieces.list("other", "", 1)).isEmpty();
 
-        assertThat(watch.endedWaits() - before).isGreaterThan(5);
+        assertThat(storeWaits.endedWaits() - before).isGreaterThan(5);
     }
 }

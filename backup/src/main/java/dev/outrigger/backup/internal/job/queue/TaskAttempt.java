@@ -30,7 +30,7 @@ final class TaskAttempt implements TaskContext {
     private final TaskIndex index;
     private final Task task;
     private final boolean mayWait;
-    private final StoreWaitTracker watch;
+    private final StoreWaitTracker storeWaits;
     private final Runnable wake;
     private final Object waitLock = new Object();
 
@@ -78,7 +78,7 @@ final class TaskAttempt implements TaskContext {
         this.publishedProgress = task.progress();
         this.saved = task.saved();
         this.recordedAt = task.updatedAt();
-        this.watch = new StoreWaitTracker(index.dueTimes()::nanoTime, type.slot(), this::recordWait);
+        this.storeWaits = new StoreWaitTracker(index.dueTimes()::nanoTime, type.slot(), this::recordWait);
     }
 
     @Override
@@ -216,8 +216,8 @@ final class TaskAttempt implements TaskContext {
         }
     }
 
-    StoreWaitTracker watch() {
-        return watch;
+    StoreWaitTracker storeWaits() {
+        return storeWaits;
     }
 
     /** Tells whether the task only waits for its store. */
@@ -240,7 +240,7 @@ final class TaskAttempt implements TaskContext {
      */
     void recordWait() {
         synchronized (waitLock) {
-            WaitPhase now = WaitPhase.of(watch);
+            WaitPhase now = WaitPhase.of(storeWaits);
             if (now == waitsFor) {
                 return;
             }
@@ -262,7 +262,7 @@ final class TaskAttempt implements TaskContext {
 
     /** Called when the handler has returned, so that the outcome shows no wait. */
     void endWatch() {
-        watch.end();
+        storeWaits.end();
         synchronized (waitLock) {
             waitsFor = WaitPhase.NONE;
             index.storeWaits().setStalled(task.id(), false);

@@ -76,7 +76,7 @@ final class TaskRunner {
 
     private static TaskResult runWatched(TaskHandler handler, TaskAttempt attempt) throws Exception {
         try {
-            return attempt.watch().run(() -> handler.run(attempt));
+            return attempt.storeWaits().run(() -> handler.run(attempt));
         } finally {
             attempt.endWatch();
         }

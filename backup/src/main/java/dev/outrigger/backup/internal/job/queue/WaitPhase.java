@@ -30,11 +30,11 @@ public enum WaitPhase {
         return phase.startsWith(JOB.words) ? JOB : NONE;
     }
 
-    static WaitPhase of(StoreWaitTracker watch) {
-        if (watch.isStalled()) {
+    static WaitPhase of(StoreWaitTracker storeWaits) {
+        if (storeWaits.isStalled()) {
             return STORE;
         }
-        return watch.isQueued() ? JOB : NONE;
+        return storeWaits.isQueued() ? JOB : NONE;
     }
 
     /** Returns as much of a phase's name as fits into the progress of a task. */

@@ -24,11 +24,13 @@ final class Subtask<T> {
 
     /** Hands the work to another thread. */
     void start(Executor threads) {
-        StoreWaitTracker watch = StoreWaitTracker.current();
-        Executor executor =
-                watch.scheduler().<Executor>map(scheduler -> scheduler::start).orElse(threads);
+        StoreWaitTracker storeWaits = StoreWaitTracker.current();
+        Executor executor = storeWaits
+                .scheduler()
+                .<Executor>map(scheduler -> scheduler::start)
+                .orElse(threads);
         try {
-            executor.execute(() -> watch.run(() -> {
+            executor.execute(() -> storeWaits.run(() -> {
                 task.run();
                 return true;
             }));

@@ -23,7 +23,7 @@ final class DownloadSpaceCheck implements JobControl {
         this.job = job;
         this.check = check;
         this.missingBytes = new AtomicLong(bytes);
-        this.checkedWaits = job.watch().endedWaits();
+        this.checkedWaits = job.storeWaits().endedWaits();
     }
 
     @Override
@@ -33,7 +33,7 @@ final class DownloadSpaceCheck implements JobControl {
     }
 
     private synchronized void requireSpace() {
-        long waits = job.watch().endedWaits();
+        long waits = job.storeWaits().endedWaits();
         if (failure == null && waits != checkedWaits) {
             checkedWaits = waits;
             try {

@@ -162,8 +162,8 @@ final class RestoreWorkers {
 
     /** Returns why the work for a restore has failed, for clients; empty if it has made progress since. */
     synchronized Optional<String> obstacle(RestoreId restore) {
-        boolean isSilent =
-                busy.values().stream().anyMatch(work -> work.key.restore().equals(restore) && work.watch.isStalled());
+        boolean isSilent = busy.values().stream()
+                .anyMatch(work -> work.key.restore().equals(restore) && work.storeWaits.isStalled());
         return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.of(SILENT) : Optional.empty());
     }
 
@@ -234,7 +234,7 @@ final class RestoreWorkers {
         private final Staging key;
         private final Kind kind;
         private final Step step;
-        private final StoreWaitTracker watch;
+        private final StoreWaitTracker storeWaits;
         private final AtomicLong doneBytes = new AtomicLong();
         private volatile long downloadBytes;
         private volatile boolean stopped;
@@ -245,7 +245,7 @@ final class RestoreWorkers {
             this.key = key;
             this.kind = kind;
             this.step = step;
-            this.watch = kind == Kind.STAGE
+            this.storeWaits = kind == Kind.STAGE
                     ? new StoreWaitTracker(nanoTime, downloads, () -> {})
                     : new StoreWaitTracker(nanoTime);
         }
@@ -256,7 +256,7 @@ final class RestoreWorkers {
             try {
                 throwIfStopped();
                 retries = retriesOf.apply(this);
-                done = watch.run(() -> {
+                done = storeWaits.run(() -> {
                     step.run(this);
                     return true;
                 });
@@ -270,7 +270,7 @@ final class RestoreWorkers {
                 }
                 LOG.warn("Restore {}: {} of {} failed; trying again", key.restore(), kind, key.table(), e);
             } finally {
-                watch.end();
+                storeWaits.end();
                 end(this, done);
                 next(this).ifPresent(RestoreWorkers.this::execute);
             }
@@ -300,8 +300,8 @@ final class RestoreWorkers {
         }
 
         @Override
-        public StoreWaitTracker watch() {
-            return watch;
+        public StoreWaitTracker storeWaits() {
+            return storeWaits;
         }
 
         /** Records why the work waits. The coordinator reads the reason from the plan. */
@@ -309,14 +309,14 @@ final class RestoreWorkers {
         public void waiting(String reason) {
             waits = true;
             obstacles.put(key.restore(), Excerpt.of(reason, MAX_OBSTACLE_CHARS));
-            watch.setFailing(true);
+            storeWaits.setFailing(true);
             LOG.warn("Restore {}: table {} waits, and then resumes. {}", key.restore(), key.table(), reason);
         }
 
         @Override
         public void resumed() {
             waits = false;
-            watch.setFailing(false);
+            storeWaits.setFailing(false);
             obstacles.remove(key.restore());
         }
 
