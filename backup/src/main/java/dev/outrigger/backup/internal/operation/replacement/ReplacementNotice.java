@@ -206,7 +206,9 @@ public record ReplacementNotice(
                 ? "verify one of these backups to learn why the node cannot read them (often a wrong signing key), and then restore one"
                 : CHOOSE;
         String restore = ofOwn.isEmpty() ? withoutOne : "restore its backup " + describe(ofOwn);
-        return (doubt == Doubt.OTHER_DATA ? "If a copy is running, stop it or give it another writer name. " : "")
+        return (doubt == Doubt.OTHER_DATA
+                        ? "If a copy is running, stop it or give it another writer name with the setting backup-writer. "
+                        : "")
                 + "If data is missing, " + restore + ". Otherwise dismiss the notice with " + dismissRequest
                 + ", which lets retention delete " + (doubt == Doubt.OTHER_DATA ? "these" : "the older") + " backups.";
     }
