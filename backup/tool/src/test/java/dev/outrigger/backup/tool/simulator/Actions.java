@@ -110,10 +110,7 @@ final class Actions {
     }
 
     void backUp(Node node) throws IOException {
-        requestBackup(
-                node,
-                (choices.oneIn(3) ? ",\"table_names\":[\"a\"]" : "")
-                        + (choices.oneIn(3) ? "" : WITH_RULE));
+        requestBackup(node, (choices.oneIn(3) ? ",\"table_names\":[\"a\"]" : "") + (choices.oneIn(3) ? "" : WITH_RULE));
     }
 
     void requestBackup(Node node, String fields) throws IOException {
@@ -182,26 +179,26 @@ final class Actions {
     }
 
     void restore(Node node, Backup backup, String tables) throws Exception {
-            List<TaskId> awaited = node.unfinishedBackups().stream()
-                    .filter(job -> {
-                        BackupRequest request = BackupRequest.decode(job.payload());
-                        return request.tables().isEmpty()
-                                && node.volume.promised.containsKey(request.id().value());
-                    })
-                    .map(Task::id)
-                    .toList();
-            Map<String, Table> before = node.volume.read();
-            world.log("restore " + backup + " on " + node + tables);
-            node.running
-                    .send(
-                            Method.POST,
-                            "/restore",
-                            request(backup.site, backup.id, ",\"restore_mode\":\"overwrite\"" + tables))
-                    .ifPresent(job -> node.volume.restores.put(job, backup));
-            if (!awaited.isEmpty()) {
-                rules.observe();
-                order.checkRestoreWaits(node, before, awaited);
-            }
+        List<TaskId> awaited = node.unfinishedBackups().stream()
+                .filter(job -> {
+                    BackupRequest request = BackupRequest.decode(job.payload());
+                    return request.tables().isEmpty()
+                            && node.volume.promised.containsKey(request.id().value());
+                })
+                .map(Task::id)
+                .toList();
+        Map<String, Table> before = node.volume.read();
+        world.log("restore " + backup + " on " + node + tables);
+        node.running
+                .send(
+                        Method.POST,
+                        "/restore",
+                        request(backup.site, backup.id, ",\"restore_mode\":\"overwrite\"" + tables))
+                .ifPresent(job -> node.volume.restores.put(job, backup));
+        if (!awaited.isEmpty()) {
+            rules.observe();
+            order.checkRestoreWaits(node, before, awaited);
+        }
     }
 
     void dismiss(Node node) {
@@ -231,7 +228,9 @@ final class Actions {
     }
 
     private void runTool(Volume volume, boolean byId) throws IOException {
-        runTool(volume, byId && !world.visible().isEmpty() ? Optional.of(choices.pick(world.visible())) : Optional.empty());
+        runTool(
+                volume,
+                byId && !world.visible().isEmpty() ? Optional.of(choices.pick(world.visible())) : Optional.empty());
     }
 
     /** @param named empty to let the tool choose */

@@ -44,8 +44,9 @@ record Adoptions(World world) {
             return;
         }
         boolean isForeign = !volume.mayOwn.contains(backup);
-        List<Backup> foreign =
-                visible().stream().filter(other -> !volume.mayOwn.contains(other)).toList();
+        List<Backup> foreign = visible().stream()
+                .filter(other -> !volume.mayOwn.contains(other))
+                .toList();
         reconsider(volume);
         if (isForeign
                 && backup.withoutNotice

@@ -64,7 +64,7 @@ record Keep(int last, int days, int daily) {
         return isRecent(backup, ofRule.size(), newer)
                 || CLOCKS.stream().anyMatch(clock -> {
                     Set<Instant> later = days(ofRule, clock);
-                    return later.size() < daily && !later.contains(day(backup, clock));
+                    return !backup.isPartial && later.size() < daily && !later.contains(day(backup, clock));
                 });
     }
 

@@ -122,7 +122,9 @@ final class Node {
 
     private boolean waitsWithRestore(Task job) {
         return job.type().equals("restore")
-                || (isBackup(job) && job.state() == TaskState.PENDING && job.due().isAfter(clock.instant()));
+                || (isBackup(job)
+                        && job.state() == TaskState.PENDING
+                        && job.due().isAfter(clock.instant()));
     }
 
     /** Tells whether a job pauses after a failed request, as when a copy of the node has removed its files. Only time ends that. */
@@ -154,8 +156,11 @@ final class Node {
     }
 
     boolean hasRequestedBackup() {
-        return unfinishedBackups().stream()
-                .anyMatch(job -> BackupRequest.decode(job.payload()).requester() != BackupRequest.Requester.SCHEDULE);
+        return unfinishedBackups().stream().anyMatch(Node::isRequested);
+    }
+
+    static boolean isRequested(Task backup) {
+        return BackupRequest.decode(backup.payload()).requester() != BackupRequest.Requester.SCHEDULE;
     }
 
     boolean showsNotice() {

@@ -26,7 +26,21 @@ final class Operator {
             Actions::lowerSetting,
             Actions::restoreWithTool);
     private static final List<Step> ACCIDENTS = List.of(
-            Actions::lose, Actions::lose, Scenarios::recoverLate, Scenarios::recoverLate, Actions::revert, Actions::copy, Actions::copy, Actions::toggleMount, Actions::stall, Actions::stall, StuckRestore::play, StuckRestore::play, Scenarios::startStaging, Scenarios::startStaging, Actions::forgetSettings);
+            Actions::lose,
+            Actions::lose,
+            Scenarios::recoverLate,
+            Scenarios::recoverLate,
+            Actions::revert,
+            Actions::copy,
+            Actions::copy,
+            Actions::toggleMount,
+            Actions::stall,
+            Actions::stall,
+            StuckRestore::play,
+            StuckRestore::play,
+            Scenarios::startStaging,
+            Scenarios::startStaging,
+            Actions::forgetSettings);
     private static final List<Step> WHILE_STALLED = List.of(
             Actions::release,
             Actions::restore,
@@ -47,7 +61,12 @@ final class Operator {
             Actions::askTool);
 
     private static final List<Step> AFTER_ADOPTION = List.of(
-            Actions::night, Actions::backUp, Actions::restart, Scenarios::passAWeek, Scenarios::passAWeek, Actions::forgetSettings);
+            Actions::night,
+            Actions::backUp,
+            Actions::restart,
+            Scenarios::passAWeek,
+            Scenarios::passAWeek,
+            Actions::forgetSettings);
 
     private final World world;
     private final Choices choices;
@@ -116,5 +135,10 @@ final class Operator {
             actions.runReplica(first);
         }
         actions.takeSnapshot(world.nodes.get(0));
+        if (hasAccidents && choices.oneIn(4)) { // After other accidents, a restore seldom adopts backups for certain.
+            world.hadAccident = true;
+            Scenarios.startStaging(actions, world.nodes.get(0));
+            rules.check();
+        }
     }
 }

@@ -57,6 +57,9 @@ record OrderRules(World world) {
                 .filter(backup -> backup.process() == node.process && backup.tables.size() > 1)
                 .map(backup -> backup.site)
                 .collect(Collectors.toSet());
+        if (!node.restoreStall.isActive()) {
+            return; // After a restart, it had nothing left to download.
+        }
         if (!sides(node.volume.read()).equals(before)) {
             require(saved.isEmpty(), "a backup has passed a restore that has replaced a table", node);
         } else if (!node.running.waitsForRestore() && !node.stall.isActive()) {

@@ -33,7 +33,8 @@ record RetentionRules(World world) {
 
     /** Checks that no check complains of a lower value that nobody may have recorded. */
     void checkRecord(Node node) {
-        boolean hasForgotten = node.given == Given.NOTHING && !world.keep.ofHost().equals(world.keep.original());
+        boolean hasForgotten =
+                node.given == Given.NOTHING && !world.keep.ofHost().equals(world.keep.original());
         require(
                 world.mayHaveRecordedLower
                         || hasForgotten

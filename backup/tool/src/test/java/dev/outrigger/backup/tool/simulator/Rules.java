@@ -178,6 +178,9 @@ record Rules(World world) {
 
     private void checkOverdue(Node node) {
         for (Task job : node.unfinishedBackups()) {
+            if (node.restoreStall.isActive() && Node.isRequested(job)) {
+                continue; // Scheduled backups may pass it.
+            }
             // No backup has succeeded at the next planned time. Only the first start after it grants another day.
             Instant planned = Collections.max(List.of(job.createdAt(), node.volume.pausedAt))
                     .plus(DAY);

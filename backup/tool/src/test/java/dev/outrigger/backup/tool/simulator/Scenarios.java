@@ -34,7 +34,9 @@ final class Scenarios {
         if (!left.isEmpty()) {
             Node restored = restore(actions, empty, actions.choices.pick(left));
             actions.rules.check();
-            actions.requestBackup(restored, actions.choices.oneIn(4) ? ",\"table_names\":[\"a\"]" + Actions.WITH_RULE : Actions.WITH_RULE);
+            actions.requestBackup(
+                    restored,
+                    actions.choices.oneIn(4) ? ",\"table_names\":[\"a\"]" + Actions.WITH_RULE : Actions.WITH_RULE);
         }
     }
 
@@ -73,6 +75,9 @@ final class Scenarios {
         if (actions.choices.oneIn(2)) {
             world.log("remove " + original);
             world.stop(original);
+            if (!actions.choices.oneIn(4)) {
+                passAWeek(actions, copy);
+            }
         }
     }
 

@@ -49,7 +49,7 @@ final class StuckRestore {
             switch (choices.next(5)) {
                 case 0, 1 -> night(before);
                 case 2 -> actions.backUp(node);
-                case 3 -> restart();
+                case 3 -> restart(before);
                 default -> hang();
             }
             rules.check();
@@ -60,8 +60,12 @@ final class StuckRestore {
     }
 
     private void night(Map<String, String> before) throws Exception {
-        int known = world.backups.size();
         actions.beginNight();
+        passAMinute(before);
+    }
+
+    private void passAMinute(Map<String, String> before) throws Exception {
+        int known = world.backups.size();
         rules.observe();
         for (int tick = 0; tick < TICKS_PER_MINUTE; tick++) {
             world.clock.advance(MINUTE.dividedBy(TICKS_PER_MINUTE));
@@ -70,12 +74,19 @@ final class StuckRestore {
         order.checkBesideStuckRestore(node, before, world.backups.subList(known, world.backups.size()));
     }
 
-    private void restart() throws Exception {
+    private void restart(Map<String, String> before) throws Exception {
         world.log("restart " + node + ", whose restore stalls again");
         Volume volume = actions.end(node);
+        boolean missesTheNight = choices.oneIn(2);
+        if (missesTheNight) {
+            actions.beginNight();
+        }
         world.areRestoresStuck = true;
         node = world.start(World.WRITER, volume);
         world.areRestoresStuck = false;
+        if (missesTheNight) {
+            passAMinute(before);
+        }
     }
 
     private void hang() {

@@ -217,8 +217,7 @@ final class World {
                     .sorted(Comparator.comparingLong(each -> each.longValue("sequence")))
                     .toList()) {
                 Backup backup = new Backup(site, manifest, extract(site, manifest.string("backup_id")));
-                Files.setLastModifiedTime(
-                        site.manifest(backup.id), FileTime.from(backup.storedAt)); // For the tool.
+                Files.setLastModifiedTime(site.manifest(backup.id), FileTime.from(backup.storedAt)); // For the tool.
                 backups.add(backup);
                 changed.add(backup);
             }
