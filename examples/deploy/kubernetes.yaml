@@ -45,6 +45,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.name
             # The name survives the volume, and a copy in another namespace gets its own. A node that has backups already must keep its writer.
+            # The members of a cluster share one writer, so use the name of the StatefulSet there.
             - name: OUTRIGGER_BACKUP_WRITER
               value: $(POD_NAMESPACE).$(POD_NAME)
             - name: OUTRIGGER_DRAIN_SECONDS # three failed readiness probes, and 1 s more

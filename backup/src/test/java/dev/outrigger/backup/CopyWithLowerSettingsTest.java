@@ -133,6 +133,19 @@ class CopyWithLowerSettingsTest {
     }
 
     @Test
+    void aClockThatIsBehindAtTheRestoreDoesNotEndTheWait() throws Exception {
+        runTheOriginal("keep-last=4");
+        host.node.clock.jump(Duration.ofDays(-30));
+        startACopy("keep-last=1");
+        restore();
+
+        host.setClock(Duration.ofDays(30));
+        host.operator.run("/gc");
+
+        assertThat(host.backups()).containsOnly("b1", "b2", "b3", "b4");
+    }
+
+    @Test
     void theValueInTheCodeOfTheHostCountsAsTheOriginals() throws Exception {
         ofHost = ofHost.keepLast(3);
         runTheOriginal("");
@@ -156,7 +169,7 @@ class CopyWithLowerSettingsTest {
         assertThat(host.operator.listed("retention"))
                 .containsEntry(
                         "b2",
-                        "stays: backup-keep-last=1 applies to backups from before the restore only after 2026-12-02T13:00:00Z,"
+                        "stays: backup-keep-last=1 does not apply to backups from before the restore until 2026-12-02T13:00:00Z,"
                                 + " since this node may be a copy. The earlier settings keep it: backup-keep-last=4 (2 good"
                                 + " backups of this rule are newer)");
         assertThat(host.node.get("/retention")).contains("\"delete_count\":0", "neither recorded nor applied");

@@ -66,8 +66,8 @@ class EmptyBackupsDisplacedRealOnesTest {
                 .containsOnlyKeys("monday", "tuesday", "empty-1", "empty-2", "real-1")
                 .containsEntry(
                         "monday",
-                        "stays: backup-keep-last=3 (2 good backups of this rule are newer), since the backups between a"
-                                + " replacement notice and the restore may be empty");
+                        "stays: backup-keep-last=3 (2 good backups of this rule are newer), not counting the backups between a"
+                                + " replacement notice and the restore, which may be empty");
 
         backUpDaily("real-2");
         assertThat(host.backups()).containsOnly("tuesday", "empty-2", "real-1", "real-2");

@@ -88,7 +88,7 @@ class InterimBackupsTest {
                 .containsEntry("empty", "stays: backup-keep-monthly=12 (2026-12), backup-keep-yearly=2 (2026)")
                 .containsEntry(
                         "december",
-                        "stays: backup-keep-monthly=12 (2026-12), backup-keep-yearly=2 (2026), since the backups between a replacement notice and the restore may be empty");
+                        "stays: backup-keep-monthly=12 (2026-12), backup-keep-yearly=2 (2026), not counting the backups between a replacement notice and the restore, which may be empty");
         assertThat(host.operator.upkeep()).isEmpty();
     }
 

@@ -32,7 +32,8 @@ public enum JobPrecedence {
     RESTORE_WITHOUT_SPACE_TO_RESTORE(WORKING, STALLED),
     RESTORE_WITHOUT_SPACE_TO_TEST_RESTORE(WORKING),
 
-    // BackupClaim, for jobs that share a table. No backup passes a restore that may have replaced such a table.
+    // BackupClaim, for jobs that share a table. No backup passes a restore that is replacing such a table. Once
+    // all its tables are done, a backup waits only while that restore works.
     RESTORE_TO_EARLIER_REQUESTED_BACKUP(WORKING, STALLED),
     RESTORE_TO_OTHER_BACKUP(),
     // An operator's backup passes no restore, since it is not repeated if that restore overtakes it.

@@ -22,12 +22,12 @@ record RestoreAdoption(Instant time, Instant newestBackup) {
         time = time.truncatedTo(ChronoUnit.MILLIS); // As it is stored, so that the copies of the members are equal.
     }
 
-    /** Returns empty if no backup was adopted. */
+    /** Returns empty if no backup was adopted. The adoption is dated no earlier than its backups, since the clock of a new machine may be behind. */
     static Optional<RestoreAdoption> of(List<BackupEntry> adopted, Instant now) {
         return adopted.stream()
                 .map(BackupEntry::time)
                 .max(Comparator.naturalOrder())
-                .map(newest -> new RestoreAdoption(now, newest));
+                .map(newest -> new RestoreAdoption(Collections.max(List.of(now, newest)), newest));
     }
 
     RestoreAdoption merge(RestoreAdoption other) {

@@ -41,9 +41,9 @@ public record DeferredSettings(
 
     /** Returns words for the list of backups. */
     String describeWait() {
-        return describeValues() + " applies to backups from before the restore only "
+        return describeValues() + " does not apply to backups from before the restore until "
                 + adoption.endsAt()
-                        .map(end -> "after " + seconds(end))
+                        .map(end -> seconds(end).toString())
                         .orElse(RecentAdoption.PERIOD.toDays() + " days after it")
                 + ", since this node may be a copy";
     }

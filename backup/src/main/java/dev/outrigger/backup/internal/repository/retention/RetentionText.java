@@ -83,7 +83,7 @@ public record RetentionText(LibraryNames names, Location location) {
                             .orElse("");
         } else if (reason instanceof WithoutInterim without) {
             return clause(without.reason())
-                    + ", since the backups between a replacement notice and the restore may be empty";
+                    + ", not counting the backups between a replacement notice and the restore, which may be empty";
         }
         Young young = (Young) reason;
         return KeepSetting.forAge(young.minAge())
