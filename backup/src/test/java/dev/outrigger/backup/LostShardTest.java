@@ -416,6 +416,15 @@ class LostShardTest {
         awaitAnswer("restore only these tables from backup real (", ALL);
     }
 
+    /** The root of this cluster shows the same files as its location, and n2 and n3 first look there after the backup. */
+    @Test
+    void aMemberDoesNotTakeItsOwnBackupInAMirrorForOneFromBeforeItsStart() throws Exception {
+        loseTheDisks(ALL);
+        backUp("n1", "first");
+
+        assertNothingIsLost();
+    }
+
     /** The sample of the optional field in a manifest. */
     @Test
     void aManifestIdentifiesTheReplicasOfEachShard() throws Exception {

@@ -370,6 +370,12 @@ public final class LineageTracker implements BackupOwnership {
                 .filter(self -> !locations.stream().allMatch(self::hasCompared))));
     }
 
+    void shardsWritten() {
+        if (state.newMember().filter(self -> !self.hasWritten()).isPresent()) {
+            change(now -> now.withNewMember(now.newMember().map(NewMember::withWritten)));
+        }
+    }
+
     /** Notes that a new member has decided about all its shards at a location. After the last location, it is no longer new. */
     void shardsCompared(Location location) {
         lastBackupFound(location, 0);

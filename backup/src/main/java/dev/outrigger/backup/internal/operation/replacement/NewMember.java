@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
@@ -18,8 +19,10 @@ import java.util.Set;
  * @param olderMembers the members that were not new when it asked them. They pass their shards on to it
  * @param lastBackups for each location, the sequence number of the last backup that it found there before it wrote any shard. It is 0 once the
  *     member has compared its shards with those backups
+ * @param hasWritten whether it has written a shard to any location
  */
-public record NewMember(Instant since, Set<NodeAddress> olderMembers, Map<Location, Long> lastBackups) {
+public record NewMember(
+        Instant since, Set<NodeAddress> olderMembers, Map<Location, Long> lastBackups, boolean hasWritten) {
 
     public NewMember {
         olderMembers = Set.copyOf(olderMembers);
@@ -27,29 +30,41 @@ public record NewMember(Instant since, Set<NodeAddress> olderMembers, Map<Locati
     }
 
     static NewMember of(Instant since) {
-        return new NewMember(since, Set.of(), Map.of());
+        return new NewMember(since, Set.of(), Map.of(), false);
     }
 
     boolean hasCompared(Location location) {
-        return !isNewerThan(location, 1);
+        return lastBackup(location) == 0;
     }
 
-    /** Tells whether the member may have lost its disk after a backup, and has not compared its shards with it yet. */
-    boolean isNewerThan(Location location, long sequence) {
-        return sequence <= lastBackups.getOrDefault(location, Long.MAX_VALUE);
+    /**
+     * Tells whether the member may have lost its disk after a backup, and has not compared its shards with it yet. A location that it scans late
+     * can show backups that it has written itself, as a mirror or another name of a location does. Only their dates reveal those.
+     */
+    boolean isNewerThan(Location location, BackupEntry backup) {
+        return backup.sequence() <= lastBackup(location)
+                && (!hasWritten || backup.time().isBefore(since));
+    }
+
+    private long lastBackup(Location location) {
+        return lastBackups.getOrDefault(location, Long.MAX_VALUE);
+    }
+
+    NewMember withWritten() {
+        return new NewMember(since, olderMembers, lastBackups, true);
     }
 
     NewMember withOlder(Set<NodeAddress> members) {
         Set<NodeAddress> all = new HashSet<>(olderMembers);
         all.addAll(members);
-        return new NewMember(since, all, lastBackups);
+        return new NewMember(since, all, lastBackups, hasWritten);
     }
 
     /** Keeps the lower number, since later backups may have shards that this member has written. */
     NewMember withLastBackup(Location location, long sequence) {
         Map<Location, Long> all = new HashMap<>(lastBackups);
         all.merge(location, sequence, Math::min);
-        return new NewMember(since, olderMembers, all);
+        return new NewMember(since, olderMembers, all, hasWritten);
     }
 
     public void write(JsonWriter json) {
@@ -58,6 +73,7 @@ public record NewMember(Instant since, Set<NodeAddress> olderMembers, Map<Locati
                         "older_members",
                         olderMembers.stream().map(NodeAddress::value).sorted().toList());
         JsonSets.writeSequences(json, "last_backups", lastBackups);
+        json.field("has_written", hasWritten);
     }
 
     /** Reads what {@link #write} has written. Throws a {@link RuntimeException} if a field is malformed. */
@@ -65,6 +81,7 @@ public record NewMember(Instant since, Set<NodeAddress> olderMembers, Map<Locati
         return new NewMember(
                 Instant.parse(json.string("since")),
                 JsonSets.parse(json, "older_members", NodeAddress::new),
-                JsonSets.parseSequences(json, "last_backups"));
+                JsonSets.parseSequences(json, "last_backups"),
+                json.optionalBoolean("has_written").orElse(false));
     }
 }

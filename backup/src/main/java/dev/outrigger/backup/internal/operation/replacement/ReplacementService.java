@@ -212,6 +212,7 @@ public final class ReplacementService {
         if (tracker.state().lineage().shardLosses().stream().anyMatch(loss -> loss.lacksHold(location))) {
             scan(repository, false);
         }
+        tracker.shardsWritten();
     }
 
     /** Called when a rule has met a foreign backup. */

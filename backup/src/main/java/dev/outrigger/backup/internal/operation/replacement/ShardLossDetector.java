@@ -118,7 +118,7 @@ public final class ShardLossDetector {
             return;
         }
         List<BackupEntry> earlier = backups.all().stream()
-                .filter(backup -> self.get().isNewerThan(location, backup.sequence()))
+                .filter(backup -> self.get().isNewerThan(location, backup))
                 .toList();
         List<Suspect> suspects = suspects(repository, earlier);
         Map<NodeAddress, Optional<NewMember>> answers =
@@ -214,8 +214,7 @@ public final class ShardLossDetector {
                 || others.stream()
                         .flatMap(other -> Stream.ofNullable(answers.get(other)))
                         .anyMatch(answer -> answer.isEmpty()
-                                || !answer.get()
-                                        .isNewerThan(location, suspect.backup().sequence())
+                                || !answer.get().isNewerThan(location, suspect.backup())
                                 || !Collections.disjoint(answer.get().olderMembers(), suspect.replicas()));
         if (hasSurvived) {
             return Fate.SURVIVED;

@@ -70,7 +70,7 @@ class LineageTest {
                 "closed":[],"holds":[{"location":"s3://bucket/a","sequence":7}]}],\
                 "last_older":"2026-11-20T02:00:00.000Z","emptied":false,"filled":[],"notice_causes":[],"adoptions":[],"restores":[],\
                 "new_member":{"since":"2026-11-21T12:59:00.000Z","older_members":["n1"],\
-                "last_backups":[{"location":"s3://bucket/a","sequence":7}]}}""";
+                "last_backups":[{"location":"s3://bucket/a","sequence":7}],"has_written":true}}""";
 
         LineageState state = LineageState.decode(sample.getBytes(UTF_8));
 
