@@ -10,9 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.PeerAccess;
+import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
@@ -20,11 +24,13 @@ import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -423,6 +429,72 @@ class LostShardTest {
         backUp("n1", "first");
 
         assertNothingIsLost();
+    }
+
+    @Test
+    void aNewMemberWritesNoShardWhileItCannotReadThePlanStore() throws Exception {
+        backUp("n1", "real");
+        AtomicBoolean isBehind = new AtomicBoolean(true);
+        PlanStore plans = intercept(PlanStore.class, cluster.plans, method -> {
+            if (isBehind.get()) {
+                throw new IOException("not caught up");
+            }
+            return null;
+        });
+        replaceN3(plans, cluster.node("n3"));
+
+        assertThat(cluster.node("n1").post("/backup", backupRequest("without-upper")))
+                .contains("cannot reach the plan store or the other members");
+
+        isBehind.set(false);
+        awaitAnswer("restore only this table from backup real (", ALL);
+    }
+
+    @Test
+    void aHostThatKnowsNoShardsYetHidesNoLoss() throws Exception {
+        backUp("n1", "real");
+        AtomicBoolean isLoading = new AtomicBoolean(true);
+        ShardPlacement placement = intercept(
+                ShardPlacement.class,
+                cluster.node("n3"),
+                method -> isLoading.get() && method.equals("shards") ? Set.of() : null);
+        replaceN3(cluster.plans, placement);
+        awaitAnswer("\"older_members\":[\"n1\",\"n2\"]", "n3");
+        awaitAnswer("\"location\":\"" + TEST_LOCATION + "\",\"sequence\":1", "n3");
+        keptBy("n3");
+
+        isLoading.set(false);
+        backUp("n1", "empty-1", "empty-2");
+
+        assertThat(keptBy("n1")).contains("real");
+        awaitAnswer("restore only this table from backup real (", ALL);
+    }
+
+    private void replaceN3(PlanStore plans, ShardPlacement placement) throws Exception {
+        stop("n3");
+        TestFiles.remove(directory.resolve("n3-ops"));
+        cluster.clock.advance(Duration.ofSeconds(1));
+        start("n3", plans, placement);
+    }
+
+    private void start(String member, PlanStore plans, ShardPlacement placement) throws IOException {
+        cluster.node(member)
+                .start(builder -> builder.plans(plans)
+                        .writer("cluster")
+                        .cluster(placement, PeerAccess.of(PeerCredentials.none())));
+    }
+
+    private interface Interceptor {
+
+        /** Returns null to let the call pass. */
+        Object answer(String method) throws Exception;
+    }
+
+    private static <T> T intercept(Class<T> type, T target, Interceptor interceptor) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
+            Object answer = interceptor.answer(method.getName());
+            return answer != null ? answer : method.invoke(target, args);
+        }));
     }
 
     /** The sample of the optional field in a manifest. */

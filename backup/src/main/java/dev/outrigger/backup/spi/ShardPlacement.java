@@ -57,6 +57,8 @@ public interface ShardPlacement {
      * Returns the members that have a replica of a shard, or will have one if the table does not exist yet. A restore writes the shard to
      * all of them. Includes members that are temporarily down, for which the restore waits, but no members that have left for good.
      *
+     * <p>A member with a new disk asks this once to find out whether its shards were lost. So throw until the member has learned the placement.
+     *
      * @throws Exception if the replicas are unknown now
      */
     Set<NodeAddress> replicas(TableName table, int shard) throws Exception;

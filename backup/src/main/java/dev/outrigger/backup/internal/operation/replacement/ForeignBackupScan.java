@@ -111,7 +111,8 @@ final class ForeignBackupScan {
         ScannedBackups backups = new ScannedBackups(location, onlyRead, read(repository), tracker);
         tracker.lastBackupFound(location, onlyRead ? 0 : backups.lastSequence());
         // Ask the members only after reading the backups, since a member shares its stamp before it writes the backup.
-        if (backups.needsMembers() && !sharedLineage.exchange() && !backups.hasOlder()) {
+        boolean knowsAll = !backups.needsMembers() || sharedLineage.exchange();
+        if (!knowsAll && !backups.hasOlder()) {
             return backups.all(); // Other members may have made them.
         }
         tracker.scanBegun(location, backups.all());
@@ -121,7 +122,9 @@ final class ForeignBackupScan {
         } catch (StoreException e) {
             notHeld = Optional.of(e); // A store that refuses writes must not keep a restored node waiting.
         }
-        detector.compare(repository, backups);
+        if (knowsAll) {
+            detector.compare(repository, backups);
+        }
         List<BackupEntry> restored = resolver.judge(repository, backups.all());
         Optional<PendingAdoption> adoption = tracker.state().adoption(location);
         if (adoption.isPresent()) {

@@ -205,7 +205,7 @@ public final class ReplacementService {
     public void beforeShards(BackupRepository repository, TableName table, List<Integer> shards)
             throws IOException, BackupConflictException {
         Location location = repository.location();
-        if (detector.mustCompare(location, table, shards)) {
+        if (scans.containsKey(location) && detector.mustCompare(location, table, shards)) {
             scan(repository, false);
             detector.decide(location, table, shards);
         }

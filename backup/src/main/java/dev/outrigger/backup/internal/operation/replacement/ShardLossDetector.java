@@ -120,7 +120,16 @@ public final class ShardLossDetector {
         List<BackupEntry> earlier = backups.all().stream()
                 .filter(backup -> self.get().isNewerThan(location, backup))
                 .toList();
-        List<Suspect> suspects = suspects(repository, earlier);
+        Optional<BackupEntry> later = backups.all().stream()
+                .takeWhile(backup -> !self.get().isNewerThan(location, backup))
+                .filter(BackupEntry::hasAllTables)
+                .findFirst();
+        // The host never tells the placement of a table that was dropped.
+        List<Suspect> suspects = suspects(repository, earlier).stream()
+                .filter(suspect -> !suspect.replicas().isEmpty()
+                        || later.isEmpty()
+                        || later.get().tables().contains(suspect.table()))
+                .toList();
         Map<NodeAddress, Optional<NewMember>> answers =
                 ask(suspects.stream().flatMap(each -> each.replicas().stream()).collect(Collectors.toSet()));
         Set<NodeAddress> older = tracker.state().newMember().orElse(self.get()).olderMembers();
@@ -175,15 +184,16 @@ public final class ShardLossDetector {
 
     private List<Suspect> suspects(ManifestTable table, BackupEntry backup) throws InterruptedIOException {
         ShardPlacement host = placement.orElseThrow();
-        Optional<Set<Integer>> present = askHost(() -> host.shards(table.name()));
+        // A host that has not loaded its tables yet knows no shards, and its answer about replicas means nothing then.
+        Set<Integer> present = askHost(() -> host.shards(table.name())).orElse(Set.of());
         List<Suspect> suspects = new ArrayList<>();
         for (ManifestShard shard : table.shards()) {
-            if (shard.replicas().isEmpty()
-                    || present.filter(ids -> !ids.contains(shard.id())).isPresent()) {
+            if (shard.replicas().isEmpty() || !(present.isEmpty() || present.contains(shard.id()))) {
                 continue;
             }
-            Set<NodeAddress> replicas =
-                    askHost(() -> host.replicas(table.name(), shard.id())).orElse(Set.of());
+            Set<NodeAddress> replicas = present.isEmpty()
+                    ? Set.of()
+                    : askHost(() -> host.replicas(table.name(), shard.id())).orElse(Set.of());
             if (replicas.isEmpty()
                     || (replicas.contains(host.self()) && shard.replicas().get().equals(ReplicaDigest.of(replicas)))) {
                 suspects.add(new Suspect(table.name(), shard.id(), backup, replicas));
@@ -237,10 +247,16 @@ public final class ShardLossDetector {
      * Decides about shards that this member is about to write. It leads them with a new disk, so they count as lost unless an older replica has
      * answered.
      *
-     * @throws BackupConflictException if the host cannot tell their replicas
+     * @throws BackupConflictException if the member could not compare them, or the host cannot tell their replicas
      */
     void decide(Location location, TableName table, List<Integer> shards) throws IOException, BackupConflictException {
         Optional<NewMember> self = pending(location);
+        if (self.isPresent() && !undecided.containsKey(location)) {
+            throw new BackupConflictException(
+                    "This member has a new state directory, and cannot reach the plan store or the other members."
+                            + " So it does not know whether its shards are empty."
+                            + " Repeat the request when the member has joined its cluster.");
+        }
         // A backup from after this member's start shows that the shard has been passed on.
         List<Suspect> left = undecided(location, table, shards).stream()
                 .filter(suspect -> self.isPresent()
