@@ -234,6 +234,22 @@ class LostShardTest {
     }
 
     @Test
+    void aBackupAfterTheLossOfOneTableIsRealForAnother() throws Exception {
+        backUp("n1", "january");
+        loseTheDisks("n3");
+        backUp("n1", "february", "march");
+        loseTheDisks("n2");
+        awaitAnswer("\"lost_tables\":[\"lower\",\"upper\"]", ALL);
+        awaitAnswer("march (may be empty", ALL);
+
+        restore("n1", "january", "upper");
+        awaitAnswer("restore only this table from backup march (made ", ALL);
+
+        restore("n1", "march", "lower");
+        awaitAnswer(NO_NOTICE, ALL);
+    }
+
+    @Test
     void theNoticeOutlastsRestartsAndTheLossOfThePlanStore() throws Exception {
         backUp("n1", "real");
         loseTheDisks("n3");

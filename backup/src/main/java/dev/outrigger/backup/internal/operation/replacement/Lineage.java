@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -105,6 +107,17 @@ record Lineage(
     /** Returns the losses of shards that the replacement notice names. */
     List<ShardLoss> openLosses() {
         return shardLosses.stream().filter(ShardLoss::isOpen).toList();
+    }
+
+    /** Tells whether a backup is an interim one only for the loss of other tables, so that its copy of this table is real. */
+    boolean precedesLossOf(TableName table, Location location, long sequence) {
+        Map<Boolean, List<ShardLoss>> ofTable = shardLosses.stream()
+                .filter(loss -> !loss.isDismissed())
+                .collect(Collectors.partitioningBy(loss -> loss.tables().contains(table)));
+        return ofTable.getOrDefault(true, List.of()).stream()
+                        .allMatch(loss -> sequence <= loss.hold(location).orElse(0L))
+                && ofTable.getOrDefault(false, List.of()).stream()
+                        .anyMatch(loss -> sequence > loss.hold(location).orElse(Long.MAX_VALUE));
     }
 
     /** Marks the stamp of a backup as one that may have empty shards, while the notice names a loss. */

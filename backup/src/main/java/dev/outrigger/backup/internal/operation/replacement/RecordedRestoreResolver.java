@@ -94,17 +94,20 @@ final class RecordedRestoreResolver {
     /** Takes the tables off the notice that were restored from a backup whose shards cannot be empty. */
     private void endShardLosses(BackupRepository repository, Map<RecordedRestore, BackupEntry> restored)
             throws IOException {
-        if (tracker.state().lineage().openLosses().isEmpty()) {
+        Lineage lineage = tracker.state().lineage();
+        if (lineage.openLosses().isEmpty()) {
             return;
         }
         LostNodeBackups sources = LostNodeBackups.read(repository, writer, List.copyOf(restored.values()));
         Set<TableName> back = new HashSet<>();
         restored.forEach((restore, backup) -> {
             // A restore that was judged real before is older than the loss.
-            if (restore.status() != Status.REAL
-                    && backup.writer().equals(Optional.of(writer))
-                    && sources.doubt(backup) == Doubt.NONE) {
-                restore.tables().stream().filter(backup.tables()::contains).forEach(back::add);
+            if (restore.status() != Status.REAL && backup.writer().equals(Optional.of(writer))) {
+                restore.tables().stream()
+                        .filter(backup.tables()::contains)
+                        .filter(table -> sources.doubt(backup) == Doubt.NONE
+                                || lineage.precedesLossOf(table, repository.location(), backup.sequence()))
+                        .forEach(back::add);
             }
         });
         tracker.lostTablesRestored(back);

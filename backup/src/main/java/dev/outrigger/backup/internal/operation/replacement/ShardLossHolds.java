@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.Holds;
@@ -68,9 +69,18 @@ final class ShardLossHolds {
         toRestore = earlier.isEmpty()
                 ? List.of()
                 : LostNodeBackups.read(repository, context.writer(), earlier).toRestore(repository).stream()
+                        .map(this::withoutDoubtOfOtherTables)
                         .map(backups::whole)
                         .toList();
         updatedFor = losses;
+    }
+
+    private SuggestedBackup withoutDoubtOfOtherTables(SuggestedBackup suggested) {
+        BackupEntry backup = suggested.backup();
+        Lineage lineage = tracker.state().lineage();
+        return backup.tables().stream().allMatch(table -> lineage.precedesLossOf(table, location, backup.sequence()))
+                ? new SuggestedBackup(backup, Doubt.NONE)
+                : suggested;
     }
 
     private List<ShardLoss> unheld() {
