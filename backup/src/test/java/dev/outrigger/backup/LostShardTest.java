@@ -30,7 +30,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -484,6 +486,27 @@ class LostShardTest {
 
         assertThat(keptBy("n1")).contains("real");
         awaitAnswer("restore only this table from backup real (", ALL);
+    }
+
+    @Test
+    void aPlanStoreThatHangsDoesNotHoldUpTheListOfBackups() throws Exception {
+        cluster.leaders.put(1, "n1");
+        stop("n2");
+        AtomicReference<CountDownLatch> answers = new AtomicReference<>(new CountDownLatch(0));
+        PlanStore plans = intercept(PlanStore.class, cluster.plans, method -> {
+            answers.get().await();
+            return null;
+        });
+        start("n2", plans, cluster.node("n2"));
+        answers.set(new CountDownLatch(1));
+        try {
+            backUp("n1", "real");
+
+            assertThat(cluster.node("n2").get("/backups?location=" + TEST_LOCATION))
+                    .startsWith("200 ");
+        } finally {
+            answers.get().countDown();
+        }
     }
 
     private void replaceN3(PlanStore plans, ShardPlacement placement) throws Exception {

@@ -23,12 +23,12 @@ record ClusterOwnership(LineageTracker tracker, SharedLineage sharedLineage) imp
 
     @Override
     public void refresh() {
-        sharedLineage.follow();
+        sharedLineage.followBriefly();
     }
 
     @Override
     public LineageStamp atCommit(LineageStamp stamp, Location location) {
-        refresh();
+        sharedLineage.follow();
         return tracker.state().lineage().markIfShardsLost(stamp, location);
     }
 }

@@ -14,11 +14,11 @@ import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Looks for the backups that a replacement node may need, and keeps its notice up to date. A location is searched on a thread of its own, which ends
@@ -28,7 +28,7 @@ public final class ReplacementSearch {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private static final String THREAD = "outrigger-backup-search";
+    static final String THREAD = "outrigger-backup-search";
 
     /** How often the other members are asked while there is a notice, and the first delay after a failure. */
     private static final Duration POLL = Duration.ofSeconds(2);
@@ -192,8 +192,8 @@ public final class ReplacementSearch {
      * @param closeStores ends requests that hang
      */
     public void close(Runnable closeStores) {
-        List<BackgroundCall<Long>> calls = Stream.concat(calls(search -> true).stream(), Stream.of(sharing))
-                .toList();
+        List<BackgroundCall<?>> calls = new ArrayList<>(calls(search -> true));
+        calls.addAll(List.of(sharing, replacement.sharedLineage().following()));
         calls.forEach(BackgroundCall::cancel);
         BackgroundCall.joinClosed(calls, closeStores);
     }

@@ -303,7 +303,7 @@ public final class ReplacementService {
      * @throws IOException if a location fails; the notice ends all the same, and that location is updated when it answers
      */
     public void dismiss() throws IOException {
-        sharedLineage.follow(); // The operator may have read the notice of another member.
+        sharedLineage.followBriefly(); // The operator may have read the notice of another member.
         tracker.dismissed(now());
         changed();
         List<IOException> failures = new ArrayList<>();

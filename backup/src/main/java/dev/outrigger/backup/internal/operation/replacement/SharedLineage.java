@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
@@ -14,6 +15,7 @@ import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -31,6 +33,10 @@ public final class SharedLineage {
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_ATTEMPTS = 10;
 
+    /** How long a route waits for the plan store of the host, which may hang. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private final BackgroundCall<Boolean> following = new BackgroundCall<>(ReplacementSearch.THREAD, true);
     private final LineageTracker tracker;
     private final NewClusterQuery members;
     private final Optional<PlanStore> plans;
@@ -88,6 +94,27 @@ public final class SharedLineage {
         } catch (IOException | RuntimeException e) {
             LOG.debug("The list of the members' backups cannot be read now", e);
         }
+    }
+
+    /** Works like {@link #follow}, but goes on with the present lineage if the plan store does not answer soon. */
+    void followBriefly() {
+        if (plans.isEmpty()) {
+            return;
+        }
+        following.tryStart(() -> {
+            follow();
+            return true;
+        });
+        try {
+            following.await(System.nanoTime() + PATIENCE.toNanos());
+        } catch (InterruptedIOException e) {
+            Thread.currentThread().interrupt(); // The caller's next request fails.
+        }
+    }
+
+    /** Returns the call of {@link #followBriefly}, which must be closed. */
+    BackgroundCall<?> following() {
+        return following;
     }
 
     private static Optional<Shared> ofSameData(Optional<StoredPlan> stored, Optional<Instant> since) {
