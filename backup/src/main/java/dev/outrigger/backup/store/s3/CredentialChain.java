@@ -32,14 +32,14 @@ record CredentialChain(S3Environment environment, AwsProfile profile, StsRoles.A
         try {
             return keysOr(keys().isPresent() ? withoutKeys() : firstAfterKeys());
         } catch (NoClassDefFoundError e) {
-            throw new StoreException(
-                    Kind.REFUSED,
-                    new Diagnosis(
-                            "AWS_WEB_IDENTITY_TOKEN_FILE or " + profile
-                                    + " names a role, but the library for it is missing.",
-                            "Add software.amazon.awssdk:sts to the class path."),
-                    e);
+            throw new StoreException(Kind.REFUSED, withoutSts(), e);
         }
+    }
+
+    Diagnosis withoutSts() {
+        return new Diagnosis(
+                "AWS_WEB_IDENTITY_TOKEN_FILE or " + profile + " names a role, but the library for it is missing.",
+                "Add software.amazon.awssdk:sts to the class path.");
     }
 
     private static CredentialSource ofHost(Supplier<S3Credentials> host) {
@@ -91,9 +91,12 @@ record CredentialChain(S3Environment environment, AwsProfile profile, StsRoles.A
         if (token.isPresent()) {
             return webIdentity(Path.of(token.get()));
         }
-        return new ProfileCredentials(this)
-                .find()
-                .orElseGet(() -> containerVariable().isPresent() ? container() : machine());
+        return ReloadingCredentials.of(this);
+    }
+
+    /** Returns the source for a profile that says nothing about credentials. */
+    CredentialSource afterProfile() {
+        return containerVariable().isPresent() ? container() : machine();
     }
 
     private CredentialSource webIdentity(Path token) throws StoreException {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.Diagnosis;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
@@ -18,11 +19,15 @@ record CredentialSource(
 
     /** Returns a source that is set up wrongly, and so fails each request. */
     static CredentialSource broken(String cause, String remedy) {
+        return broken(new Diagnosis(cause, remedy), null);
+    }
+
+    static CredentialSource broken(Diagnosis diagnosis, @Nullable Throwable error) {
         return new CredentialSource(
                 () -> {
-                    throw new IllegalStateException(cause);
+                    throw new IllegalStateException(diagnosis.cause(), error);
                 },
-                e -> new NoCredentialsException(new Diagnosis(cause, remedy), false, e),
+                e -> new NoCredentialsException(diagnosis, false, e),
                 () -> {});
     }
 

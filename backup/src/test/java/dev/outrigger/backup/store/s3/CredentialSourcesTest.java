@@ -3,6 +3,7 @@ package dev.outrigger.backup.store.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -236,6 +237,63 @@ class CredentialSourcesTest {
         aws.profile("credential_process = cat " + Files.writeString(home.resolve("keys"), KEYS));
 
         assertThat(aws.open().list("", "", 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', /s3/", "'role_arn = r; source_profile = b; [profile b]; ', /sts/"})
+    void keysThatRotateInTheFilesAreUsed(String role, String service) throws IOException {
+        aws.profile(role + "aws_access_key_id = old; aws_secret_access_key = s");
+        ObjectStore store = aws.open();
+        Throwable unused = catchThrowable(() -> store.list("", "", 1)); // The store refuses that key, but STS does not.
+        assertThat(s3.calls.get(0).header("Authorization").orElseThrow()).contains("=old/");
+        s3.calls.clear();
+
+        aws.profile(role + "aws_access_key_id = known; aws_secret_access_key = s");
+
+        assertThat(store.list("", "", 1)).isEmpty();
+        assertThat(s3.calls.get(0).header("Authorization").orElseThrow()).contains("=known/", service);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "backups"})
+    void aFileThatIsWrittenAfterTheStartIsUsed(String profile) throws IOException {
+        Path file = home.resolve("credentials");
+        aws.set("AWS_SHARED_CREDENTIALS_FILE", file);
+        aws.set("AWS_PROFILE", profile);
+        ObjectStore store = aws.open();
+        assertThatThrownBy(() -> store.list("", "", 1)).hasMessageContaining("AWS_PROFILE");
+
+        Files.writeString(file, "[" + profile);
+        assertThatThrownBy(() -> store.list("", "", 1)).hasMessageContaining("cannot be read");
+
+        Files.writeString(file, "[" + profile + "]\naws_access_key_id = known\naws_secret_access_key = s");
+        assertThat(store.list("", "", 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "aws_access_k"})
+    void aFileThatIsBeingRewrittenDoesNotLeadToTheMachinesRole(String part) throws IOException {
+        machineRole();
+        aws.profile("aws_access_key_id = known; aws_secret_access_key = s");
+        ObjectStore store = aws.open();
+        store.list("", "", 1);
+
+        aws.profile(part);
+
+        assertThat(store.list("", "", 1)).isEmpty();
+        assertThat(machineRequests).isEmpty();
+    }
+
+    @Test
+    void aProfileThatFailsCanBeRemovedWithoutARestart() throws IOException {
+        machineRole();
+        aws.profile("aws_access_key_id = known");
+        ObjectStore store = aws.open();
+        assertThatThrownBy(() -> store.list("", "", 1)).hasMessageContaining("it is incomplete");
+
+        aws.profile("");
+
+        assertThat(store.list("", "", 1)).isEmpty();
     }
 
     @Test
