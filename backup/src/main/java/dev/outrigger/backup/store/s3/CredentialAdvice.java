@@ -29,10 +29,27 @@ record CredentialAdvice(String source, String usualCause, String remedy, Client 
     }
 
     NoCredentialsException explain(RuntimeException e) {
-        return new NoCredentialsException(diagnose(e).andLogHas("the error"), client == Client.OWN_WEB_IDENTITY, e);
+        return isMalformedJson(e)
+                ? explainWithoutError(e)
+                : new NoCredentialsException(diagnose(e).andLogHas("the error"), client == Client.OWN_WEB_IDENTITY, e);
     }
 
-    Diagnosis diagnose(RuntimeException e) {
+    /** For a source whose errors do not deserve a line in the log. */
+    NoCredentialsException explainBriefly(RuntimeException e) {
+        return isMalformedJson(e) ? explainWithoutError(e) : new NoCredentialsException(diagnose(e), false, e);
+    }
+
+    /** For an error that may quote a secret, and so must not reach the log. */
+    NoCredentialsException explainWithoutError(RuntimeException e) {
+        return new NoCredentialsException(diagnose(e), false, null);
+    }
+
+    /** The parser quotes what it cannot read. Its classes are internal to the SDK, so only their names are used. */
+    private static boolean isMalformedJson(RuntimeException e) {
+        return S3Errors.causes(e).anyMatch(one -> one.getClass().getName().contains(".jackson.core."));
+    }
+
+    private Diagnosis diagnose(RuntimeException e) {
         String cause = source + " has failed: " + causeOf(e) + ".";
         if (IoCause.of(e) != IoCause.UNTRUSTED
                 && S3Errors.cause(e, CertificateException.class).isEmpty()) {
@@ -46,6 +63,9 @@ record CredentialAdvice(String source, String usualCause, String remedy, Client 
     }
 
     private String causeOf(RuntimeException e) {
+        if (isMalformedJson(e)) {
+            return "its output is not JSON";
+        }
         Optional<SdkServiceException> answer = S3Errors.cause(e, SdkServiceException.class);
         if (answer.isPresent()) {
             return (client == Client.SDK ? "the server" : "STS") + " answered with "

@@ -178,7 +178,6 @@ record CredentialChain(S3Environment environment, AwsProfile profile, StsRoles.A
                 .profileFile(profile.files())
                 .profileName(profile.name())
                 .build();
-        return new CredentialSource(
-                provider, e -> new NoCredentialsException(advice.diagnose(e), false, e), provider::close);
+        return new CredentialSource(provider, advice::explainBriefly, provider::close);
     }
 }

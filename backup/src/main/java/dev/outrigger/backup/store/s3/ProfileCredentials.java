@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 
@@ -44,22 +45,21 @@ final class ProfileCredentials {
             return Optional.of(login(profile, "login", "aws login", "signin", "signin/SigninClient"));
         }
         if (hasAny(profile, "credential_process")) {
-            return Optional.of(ofSdk(
-                    profile,
-                    new CredentialAdvice(
-                            "The credential_process of " + nameOf(profile),
-                            "it has ended with an error, or has printed no keys",
-                            "Run its command as the user of this process.",
-                            Client.SDK)));
+            CredentialAdvice advice = new CredentialAdvice(
+                    "The credential_process of " + nameOf(profile),
+                    "it has ended with an error, or has printed no keys",
+                    "Run its command as the user of this process.",
+                    Client.SDK);
+            // The SDK quotes what the process has printed, also to its standard error.
+            return Optional.of(ofSdk(profile, advice::explainWithoutError));
         }
         if (hasAny(profile, "aws_access_key_id", "aws_secret_access_key", "aws_session_token")) {
-            return Optional.of(ofSdk(
-                    profile,
-                    new CredentialAdvice(
-                            "The access key of " + nameOf(profile),
-                            "it is incomplete",
-                            "Set both aws_access_key_id and aws_secret_access_key.",
-                            Client.SDK)));
+            CredentialAdvice advice = new CredentialAdvice(
+                    "The access key of " + nameOf(profile),
+                    "it is incomplete",
+                    "Set both aws_access_key_id and aws_secret_access_key.",
+                    Client.SDK);
+            return Optional.of(ofSdk(profile, advice::explain));
         }
         return role.or(() -> token)
                 .map(any -> withoutSource(
@@ -98,22 +98,22 @@ final class ProfileCredentials {
                     source + " needs a library that is missing.",
                     "Add software.amazon.awssdk:" + modules + " to the class path.");
         }
-        return ofSdk(
-                profile,
-                new CredentialAdvice(
-                        source,
-                        "the session is missing or has expired, or the profile is incomplete",
-                        "Log in with " + command + " --profile " + profile.name()
-                                + ", as a user who has access to the role of that profile.",
-                        Client.SDK));
+        CredentialAdvice advice = new CredentialAdvice(
+                source,
+                "the session is missing or has expired, or the profile is incomplete",
+                "Log in with " + command + " --profile " + profile.name()
+                        + ", as a user who has access to the role of that profile.",
+                Client.SDK);
+        return ofSdk(profile, advice::explain);
     }
 
-    private static CredentialSource ofSdk(AwsProfile profile, CredentialAdvice advice) {
+    private static CredentialSource ofSdk(
+            AwsProfile profile, Function<RuntimeException, NoCredentialsException> explanation) {
         ProfileCredentialsProvider provider = ProfileCredentialsProvider.builder()
                 .profileFile(profile.files())
                 .profileName(profile.name())
                 .build();
-        return new CredentialSource(provider, advice::explain, provider::close);
+        return new CredentialSource(provider, explanation, provider::close);
     }
 
     private CredentialSource role(AwsProfile profile, String role) {

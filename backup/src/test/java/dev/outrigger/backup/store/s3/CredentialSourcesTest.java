@@ -47,6 +47,7 @@ class CredentialSourcesTest {
     private final List<String> machineRequests = new CopyOnWriteArrayList<>();
     private volatile int agentStatus = 200;
     private volatile int machineStatus = 200;
+    private volatile String answer = KEYS;
 
     @TempDir
     Path home;
@@ -63,12 +64,12 @@ class CredentialSourcesTest {
         metadata = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         metadata.createContext("/pod", exchange -> {
             boolean isKnown = POD_TOKEN.equals(exchange.getRequestHeaders().getFirst("Authorization"));
-            send(exchange, isKnown ? agentStatus : 401, KEYS);
+            send(exchange, isKnown ? agentStatus : 401, answer);
         });
         metadata.createContext("/latest", exchange -> {
             String path = exchange.getRequestURI().getPath();
             machineRequests.add(path);
-            send(exchange, machineStatus, path.endsWith("/role") ? KEYS : "role");
+            send(exchange, machineStatus, path.endsWith("/role") ? answer : "role");
         });
         metadata.start();
         aws = new AwsSettings(home, s3, "http");
@@ -224,11 +225,8 @@ class CredentialSourcesTest {
     @Test
     void aMalformedTokenOfTheContainerIsNotLogged() throws IOException {
         Files.writeString(podIdentity(), POD_TOKEN + "\n");
-        StringWriter log = new StringWriter();
 
-        failure().printStackTrace(new PrintWriter(log));
-
-        assertThat(log.toString()).contains("its token is malformed").doesNotContain(POD_TOKEN);
+        assertThat(logOf(failure())).contains("its token is malformed").doesNotContain(POD_TOKEN);
     }
 
     @Test
@@ -294,6 +292,32 @@ class CredentialSourcesTest {
         aws.profile("");
 
         assertThat(store.list("", "", 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @NeedsUnix("its shell")
+    @CsvSource(delimiter = '|', textBlock = """
+            hidden                                    | ''            | its output is not JSON
+            {"Version": 1, "SecretAccessKey": hidden} | ''            | its output is not JSON
+            hidden                                    | >&2 && exit 1 | it has ended with an error
+            """)
+    void whatAProcessPrintsIsNotLogged(String output, String rest, String words) throws IOException {
+        aws.profile("credential_process = cat " + Files.writeString(home.resolve("keys"), output) + " " + rest);
+
+        assertThat(failure()).hasMessageContaining(words).hasMessageNotContaining("log");
+        assertThat(logOf(failure())).doesNotContain("hidden");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMalformedAnswerOfAnAgentOrTheMachineIsNotLogged(boolean isPod) throws IOException {
+        machineRole();
+        if (isPod) {
+            podIdentity();
+        }
+        answer = "{\"SecretAccessKey\": hidden}";
+
+        assertThat(logOf(failure())).contains("its output is not JSON").doesNotContain("hidden");
     }
 
     @Test
@@ -365,6 +389,12 @@ class CredentialSourcesTest {
 
         assertThat(failure())
                 .hasMessageContainingAll("its token file cannot be read, since it does not exist", "TOKEN_FILE");
+    }
+
+    private static String logOf(StoreException failure) {
+        StringWriter log = new StringWriter();
+        failure.printStackTrace(new PrintWriter(log));
+        return log.toString();
     }
 
     private static Answer ofSts(int status, String code) {
