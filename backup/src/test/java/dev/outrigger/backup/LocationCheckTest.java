@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -10,6 +11,8 @@ import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore.Hook;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreProbe;
+import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Method;
 import dev.outrigger.settings.Settings;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -194,8 +198,19 @@ class LocationCheckTest {
     void aLocationThatHangsIsNamedHidesNoOtherAndEndsWithTheNode() throws Exception {
         refused = Set.of(Operation.PROBE);
         start(builder -> builder.root(ROOT + "/hangs"));
-        node.store(ROOT + "/hangs").setHook(StoreHooks.blocking(Operation.PROBE, "", new CountDownLatch(1)));
+        Hook blocking = StoreHooks.blocking(Operation.PROBE, "", new CountDownLatch(1));
+        CountDownLatch asked = new CountDownLatch(1);
+        node.store(ROOT + "/hangs").setHook(new Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.PROBE) {
+                    asked.countDown();
+                }
+                blocking.before(operation, name);
+            }
+        });
         awaitFailure(REFUSED);
+        await().until(() -> asked.getCount() == 0);
 
         node.clock.advance(Duration.ofSeconds(15));
         awaitFailure(REFUSED + " No backup can be written at s3://bucket/hangs. It has not answered for 15 s.");
@@ -203,6 +218,29 @@ class LocationCheckTest {
         node.close();
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(thread -> thread.getName().equals("outrigger-backup-location"));
+    }
+
+    @Test
+    void aStoreThatAnswersSlowlyIsNotSilent() throws Exception {
+        try (FakeS3 s3 = new FakeS3()) {
+            NodeAtRealStore real = new NodeAtRealStore(
+                    directory,
+                    "s3://backups/kv",
+                    builder -> builder.s3(s3.settings().build()));
+            node = real.node;
+            List<Optional<String>> messages = new CopyOnWriteArrayList<>();
+            s3.fault = call -> {
+                if (call.key().contains(StoreProbe.PREFIX)) {
+                    node.clock.advance(Duration.ofSeconds(4));
+                    messages.add(assertDoesNotThrow(this::check).message());
+                }
+                return Optional.empty();
+            };
+
+            awaitHealthy();
+
+            assertThat(messages).hasSizeGreaterThan(4).containsOnly(Optional.empty());
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.repository.BackupRepository;
@@ -35,7 +36,7 @@ final class LocationAccessMonitor {
     static final Duration INTERVAL = Duration.ofMinutes(5);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
 
-    /** A test that takes longer counts as failed until it ends. */
+    /** A test counts as failed while the store is silent for longer. One that gets answers may take any time, as it does under throttling. */
     static final Duration MAX_DURATION = Duration.ofSeconds(15);
 
     /** The causes for which the exception is logged too, because it says more than our own message. */
@@ -57,6 +58,7 @@ final class LocationAccessMonitor {
 
     // Guarded by this.
     private long changedAt;
+    private StoreWaitTracker storeWaits = StoreWaitTracker.NONE;
     private Optional<WrittenLocations.Write> knownWrite = Optional.empty();
     private boolean requestFailed;
 
@@ -119,7 +121,9 @@ final class LocationAccessMonitor {
             Depth depth = onlyRead
                     ? Depth.READ
                     : last.isEmpty() ? Depth.FIRST_WRITE : failed || contradicts ? Depth.WRITE : Depth.READ;
-            call.tryStart(() -> Optional.of(end(run(depth))));
+            StoreWaitTracker waits = new StoreWaitTracker(nanoTime);
+            call.tryStart(() -> Optional.of(end(waits.run(() -> waits.call(() -> run(depth))))));
+            storeWaits = waits;
             requestFailed = false;
             afterRequest = byRequest;
             changedAt = nanoTime.getAsLong();
@@ -223,7 +227,7 @@ final class LocationAccessMonitor {
     synchronized Optional<Finding> finding() {
         Optional<Finding> last = call.latest();
         if (call.isRunning()
-                && hasLasted(MAX_DURATION)
+                && storeWaits.isSilentFor(MAX_DURATION)
                 && last.flatMap(Finding::failure).isEmpty()) {
             String remedy = location instanceof FileLocation
                     ? "Check the disk or the file server."
