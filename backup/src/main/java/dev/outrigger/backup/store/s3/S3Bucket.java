@@ -65,7 +65,7 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered,
     }
 
     /**
-     * Sends a request as a {@link ThrottledRequest}. There is no other way to the client, so that no request is sent past the rate limiter.
+     * Sends a request as a {@link ThrottledRequest}. Only the witness of the other {@code send} passes the rate limiter without a turn.
      *
      * @throws SdkException if the request fails
      */
@@ -76,7 +76,8 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered,
     /**
      * Sends a request whose errors have no body, and so no code.
      *
-     * @param witness a request whose errors have one, to tell throttling from an outage
+     * @param witness a request whose errors have one, to tell throttling from an outage. It is sent at once, whenever the status 503 has
+     *     used up the attempts
      */
     <T> T send(Function<S3Client, T> request, Consumer<S3Client> witness) {
         return sendUnlessDown(request, () -> {
@@ -84,7 +85,8 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered,
                 witness.accept(connection.client());
                 return true;
             } catch (SdkException e) {
-                return S3Errors.isThrottling(e) || S3Errors.isAnswer(e);
+                // Only a store that is up can tell that an object is missing, empty or archived.
+                return S3Errors.isThrottling(e) || S3Errors.isClientError(e);
             }
         });
     }

@@ -367,6 +367,9 @@ public final class FakeS3 implements AutoCloseable {
         if (call.operation().equals("GetObject") && object.isArchived()) {
             return Answer.error(403, "InvalidObjectState");
         }
+        if (call.header("Range").isPresent() && object.content().length == 0) {
+            return Answer.error(416, "InvalidRange");
+        }
         Map<String, String> headers = new HashMap<>(object.headers());
         headers.keySet()
                 .removeIf(name ->

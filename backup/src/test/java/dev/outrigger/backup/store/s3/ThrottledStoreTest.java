@@ -107,6 +107,27 @@ class ThrottledStoreTest {
     }
 
     @Test
+    void aThrottledHeadOfAnEmptyObjectIsRepeated() throws IOException {
+        store.replace(NAME, new byte[0]);
+        s3.calls.clear();
+        s3.fault = call -> Optional.of(SLOW_DOWN).filter(any -> s3.calls.size() == 1);
+
+        assertThat(store.stat(NAME)).isPresent();
+        assertThat(s3.calls).extracting(Call::operation).containsExactly("HeadObject", "GetObject", "HeadObject");
+    }
+
+    @Test
+    void aThrottledHeadOfAnArchivedObjectIsRepeated() throws IOException {
+        store.replace(NAME, new byte[1]);
+        s3.calls.clear();
+        s3.fault = call -> call.operation().equals("GetObject")
+                ? Optional.of(Answer.error(403, "InvalidObjectState"))
+                : Optional.of(SLOW_DOWN).filter(any -> s3.calls.size() == 1);
+
+        assertThat(store.stat(NAME)).isPresent();
+    }
+
+    @Test
     void aStoreThatIsDownCostsAHeadOneMoreRequestAndOthersNone() throws IOException {
         connection.close();
         connect(3);
