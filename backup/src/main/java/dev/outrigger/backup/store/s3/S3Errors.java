@@ -41,7 +41,7 @@ final class S3Errors {
 
     /**
      * Amazon S3, Ceph and Backblaze B2 throttle with 503 SlowDown, and Cloudflare R2 and Google Cloud Storage with the status 429. MinIO's
-     * SlowDownRead and SlowDownWrite are left out, because it also sends them when it has lost its quorum.
+     * SlowDownRead and SlowDownWrite are left out, because they mean that too few of its drives are online.
      */
     private static final Set<String> THROTTLING_CODES =
             Set.of("SlowDown", "TooManyRequests", "RequestRateLimitExceeded", "KMS.ThrottlingException");

@@ -120,7 +120,7 @@ class ThrottledRequestTest {
 
     @Test
     void aStoreThatIsDownGetsTheUsualAttempts() {
-        for (String code : new String[] {"", "ServiceUnavailable", "SlowDownWrite"}) {
+        for (String code : new String[] {"", "ServiceUnavailable", "SlowDownRead", "SlowDownWrite"}) {
             assertThat(timeToFail(503, code)).isLessThan(Duration.ofMillis(700));
             assertThat(sent).isEqualTo(ATTEMPTS);
         }
