@@ -129,7 +129,7 @@ final class TemporaryFile implements Closeable {
         Optional<FileVersion> found = FileVersion.of(target);
         return found.isPresent()
                 && (found.equals(FileVersion.of(path))
-                        || beforeRename.filter(found.get()::mayBeRenamed).isPresent());
+                        || (beforeRename.filter(found.get()::mayBeRenamed).isPresent() && !FileVersion.isTaken(path)));
     }
 
     /** Gives the file its final name, and replaces an existing file. */

@@ -181,6 +181,22 @@ class MountedShareTest {
     }
 
     @Test
+    void afterAFailedRenameAnotherFileOfEqualSizeAndTimeIsNotOurs() throws IOException {
+        share.link = UNSUPPORTED;
+        share.rename = IO_ERROR;
+        Path target = directory.resolve(NAME.value());
+        HardLinks links = new HardLinks(false);
+        try (TemporaryFile file = TemporaryFile.create(directory, NAME, share)) {
+            file.write(OURS, 0, OURS.length);
+            file.force();
+            assertThatThrownBy(() -> file.publishAs(target, links)).hasMessageContaining(IO_ERROR);
+            Files.setLastModifiedTime(Files.writeString(target, "mine"), Files.getLastModifiedTime(file.path()));
+
+            assertThat(file.publishAs(target, links)).isFalse();
+        }
+    }
+
+    @Test
     void anIoErrorOfADiskIsNoLackOfLinks() {
         share.link = IO_ERROR;
 
