@@ -72,7 +72,7 @@ final class DirectorySink extends ObjectSink {
             if (!file.publishAs(target, links)) {
                 throw new ObjectExistsException(name);
             }
-            return links.versionOf(target)
+            return links.versionOf(target, file.calls())
                     .orElseThrow(() -> again
                             ? new LostUploadException(gone, location, null)
                             : new StoreException(Kind.WAIT, gone, null))

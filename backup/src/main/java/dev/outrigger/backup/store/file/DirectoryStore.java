@@ -147,7 +147,7 @@ public final class DirectoryStore implements ReportingStore {
                 file.force();
                 file.renameTo(target);
             }
-            return links.versionOf(target)
+            return versionOf(target)
                     .orElseThrow(() -> new NoSuchFileException(target.toString()))
                     .toStoredObject(name);
         });
@@ -157,8 +157,7 @@ public final class DirectoryStore implements ReportingStore {
     public Optional<StoredObject> stat(ObjectName name) throws IOException {
         return call(
                 Access.READ,
-                () -> links.versionOf(currentDirectory().resolve(name.value()))
-                        .map(version -> version.toStoredObject(name)));
+                () -> versionOf(currentDirectory().resolve(name.value())).map(version -> version.toStoredObject(name)));
     }
 
     /** Resolves and revalidates the directory only once, since that costs ten times as much as the lookup of a name. */
@@ -172,7 +171,7 @@ public final class DirectoryStore implements ReportingStore {
         }
         return name -> {
             try {
-                return links.versionOf(directory.resolve(name.value())).map(version -> version.toStoredObject(name));
+                return versionOf(directory.resolve(name.value())).map(version -> version.toStoredObject(name));
             } catch (IOException e) {
                 return Optional.empty();
             }
@@ -183,7 +182,7 @@ public final class DirectoryStore implements ReportingStore {
     public Optional<Instant> modifiedAt(ObjectName name) throws IOException {
         return call(
                 Access.READ,
-                () -> links.versionOf(currentDirectory().resolve(name.value())).map(FileVersion::modified));
+                () -> versionOf(currentDirectory().resolve(name.value())).map(FileVersion::modified));
     }
 
     @Override
@@ -192,7 +191,7 @@ public final class DirectoryStore implements ReportingStore {
     }
 
     private Optional<InputStream> open(ObjectName name, Path file) throws IOException {
-        Optional<FileVersion> version = links.versionOf(file);
+        Optional<FileVersion> version = versionOf(file);
         if (version.isEmpty()) {
             return Optional.empty();
         }
@@ -207,7 +206,7 @@ public final class DirectoryStore implements ReportingStore {
     private InputStream reopen(ObjectName name, FileVersion version, long position) throws IOException {
         return call(Access.READ, () -> {
             Path file = currentDirectory().resolve(name.value());
-            if (!links.versionOf(file).equals(Optional.of(version))) {
+            if (!versionOf(file).equals(Optional.of(version))) {
                 throw new ChangedObjectException(name);
             }
             return openAt(name, file, position);
@@ -302,7 +301,7 @@ public final class DirectoryStore implements ReportingStore {
             Path directory = directory();
             List<StoredObject> objects = new ArrayList<>();
             for (ObjectName name : names) {
-                links.versionOf(directory.resolve(name.value()))
+                versionOf(directory.resolve(name.value()))
                         .ifPresent(version -> objects.add(version.toStoredObject(name)));
                 answered.run();
             }
@@ -364,7 +363,7 @@ public final class DirectoryStore implements ReportingStore {
         call(Access.DELETE, () -> {
             Path directory = currentDirectory();
             Path file = directory.resolve(name.value());
-            boolean deleted = links.versionOf(file).isPresent() && Files.deleteIfExists(file);
+            boolean deleted = versionOf(file).isPresent() && Files.deleteIfExists(file);
             // Also if the file is gone: an earlier call may have removed it, and then failed to force the directory.
             if (deleted || FileVersion.isTaken(directory)) {
                 calls.forceDirectory(directory);
@@ -438,6 +437,10 @@ public final class DirectoryStore implements ReportingStore {
     /** Does nothing: each sink and each stream holds its own file. */
     @Override
     public void close() {}
+
+    private Optional<FileVersion> versionOf(Path file) throws IOException {
+        return links.versionOf(file, calls);
+    }
 
     /** Runs one operation. Converts what the file system throws to the exceptions that {@link ObjectStore} specifies. */
     private <T> T call(Access access, IoCall<T> operation) throws IOException {

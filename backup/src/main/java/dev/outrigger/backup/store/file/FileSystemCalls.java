@@ -37,4 +37,12 @@ interface FileSystemCalls {
     default boolean isFuse(Path directory) throws IOException {
         return Files.getFileStore(directory).type().startsWith("fuse");
     }
+
+    default boolean isRclone(Path directory) {
+        try {
+            return Files.getFileStore(directory).type().equals("fuse.rclone");
+        } catch (IOException e) {
+            return false; // A chroot may have no table of mounts, and its files can be read all the same.
+        }
+    }
 }

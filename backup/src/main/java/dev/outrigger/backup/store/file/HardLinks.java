@@ -30,20 +30,25 @@ public final class HardLinks {
     /** For each device without links, how it refuses them. */
     private final Map<String, String> refusals;
 
+    /** For each device, whether rclone provides it. Asking the system for each file would be slow. */
+    private final Map<String, Boolean> rclone;
+
     /** @param required false if the operator accepts a store without conditional writes */
     public HardLinks(boolean required) {
-        this(required, ConcurrentHashMap.newKeySet(), new ConcurrentHashMap<>());
+        this(required, ConcurrentHashMap.newKeySet(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
     }
 
-    private HardLinks(boolean required, Set<String> working, Map<String, String> refusals) {
+    private HardLinks(
+            boolean required, Set<String> working, Map<String, String> refusals, Map<String, Boolean> rclone) {
         this.required = required;
         this.working = working;
         this.refusals = refusals;
+        this.rclone = rclone;
     }
 
     /** Returns a view that shares what is known, and accepts no file system without links. */
     HardLinks asRequired() {
-        return new HardLinks(true, working, refusals);
+        return new HardLinks(true, working, refusals, rclone);
     }
 
     /**
@@ -59,6 +64,7 @@ public final class HardLinks {
             calls.link(link, existing);
             working.add(device);
             refusals.remove(device); // A later mount can get the number of an earlier one.
+            rclone.remove(device, true);
             return true;
         } catch (FileAlreadyExistsException | NoSuchFileException e) {
             throw e;
@@ -79,9 +85,21 @@ public final class HardLinks {
     /**
      * Reads the version of a file. A file system without hard links needs no inodes, and makes their numbers up: with rclone, the number
      * changes a moment after a rename. So it is no part of the version there.
+     *
+     * <p>A process that only reads meets no refusal, so rclone is also known by the type of its mount. Other FUSE mounts may have links, and
+     * their backups have recorded versions with the inode.
      */
-    Optional<FileVersion> versionOf(Path file) throws IOException {
-        return FileVersion.of(file, device -> !refusals.containsKey(device));
+    Optional<FileVersion> versionOf(Path file, FileSystemCalls calls) throws IOException {
+        return FileVersion.of(file, device -> !refusals.containsKey(device) && !isRclone(device, file, calls));
+    }
+
+    private boolean isRclone(String device, Path file, FileSystemCalls calls) {
+        Boolean known = rclone.get(device);
+        if (known == null) { // Not computeIfAbsent, whose lock would let a mount that hangs block others.
+            known = calls.isRclone(file.resolveSibling(""));
+            rclone.put(device, known);
+        }
+        return known;
     }
 
     private boolean withoutLinks() throws ConditionalPutUnsupportedException {

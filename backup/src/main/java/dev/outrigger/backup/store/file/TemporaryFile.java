@@ -73,6 +73,10 @@ final class TemporaryFile implements Closeable {
         return path;
     }
 
+    FileSystemCalls calls() {
+        return calls;
+    }
+
     void write(byte[] bytes, int offset, int length) throws IOException {
         file.write(bytes, offset, length);
     }

@@ -51,6 +51,7 @@ class MountedShareTest {
         String force = "";
         String revalidate = "";
         boolean fuse;
+        boolean rclone;
         int failingLinks = Integer.MAX_VALUE;
         int links;
 
@@ -90,6 +91,11 @@ class MountedShareTest {
         @Override
         public boolean isFuse(Path directory) {
             return fuse;
+        }
+
+        @Override
+        public boolean isRclone(Path directory) {
+            return rclone;
         }
     }
 
@@ -152,6 +158,25 @@ class MountedShareTest {
 
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
         assertThat(store.stat(NAME).orElseThrow()).isNotEqualTo(written);
+    }
+
+    @Test
+    void onRcloneAProcessThatOnlyReadsSeesTheVersionOfTheWriter() throws IOException {
+        share.link = IO_ERROR;
+        share.fuse = true;
+        share.rclone = true;
+
+        StoredObject written = open(false).putIfAbsent(NAME, OURS);
+
+        assertThat(open(true).stat(NAME)).contains(written);
+    }
+
+    @Test
+    void aFuseMountWithLinksHasTheVersionsOfADisk() throws IOException {
+        StoredObject written = open(true).putIfAbsent(NAME, OURS);
+        share.fuse = true;
+
+        assertThat(open(true).stat(NAME)).contains(written);
     }
 
     @Test
