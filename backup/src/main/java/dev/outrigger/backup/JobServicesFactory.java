@@ -96,10 +96,7 @@ final class JobServicesFactory {
                 new TestRestorePreemption(),
                 backup.knownFiles());
         ShardLossDetector detector = new ShardLossDetector(
-                tracker,
-                sharedLineage,
-                settings.placement,
-                members -> created.get().newMembers().ask(members));
+                tracker, sharedLineage, () -> created.get().newMembers());
         ReplacementService replacement = new ReplacementService(
                 tracker, sharedLineage, detector, backup, repositories, locations, settings::isOnlyRead);
         return new JobServices(

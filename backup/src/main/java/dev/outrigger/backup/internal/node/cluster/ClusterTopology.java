@@ -140,7 +140,7 @@ public final class ClusterTopology implements Topology {
 
     @Override
     public NewMemberQuery newMembers() {
-        return replacementQuery::newMembers;
+        return replacementQuery;
     }
 
     @Override

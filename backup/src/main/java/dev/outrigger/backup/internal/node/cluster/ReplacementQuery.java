@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.NewMember;
 import dev.outrigger.backup.internal.operation.replacement.NewMemberQuery;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementState;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Asks other members for their route {@code /replacement}, which tells whether they have new state directories. Safe for use by many threads. */
-final class ReplacementQuery {
+final class ReplacementQuery implements NewMemberQuery {
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final int OK = 200;
@@ -65,8 +66,28 @@ final class ReplacementQuery {
         return new NewClusterQuery.Answers(false, states, states.isEmpty() && !others.isEmpty());
     }
 
-    /** Answers a {@link NewMemberQuery}. */
-    Map<NodeAddress, Optional<NewMember>> newMembers(Set<NodeAddress> members) {
+    @Override
+    public boolean isSelf(NodeAddress member) {
+        return member.equals(cluster.placement().self());
+    }
+
+    @Override
+    public Set<NodeAddress> members() throws IOException {
+        return HttpMemberClient.callHost(cluster.placement()::members).keySet();
+    }
+
+    @Override
+    public Set<Integer> shards(TableName table) throws IOException {
+        return HttpMemberClient.callHost(() -> cluster.placement().shards(table));
+    }
+
+    @Override
+    public Set<NodeAddress> replicas(TableName table, int shard) throws IOException {
+        return HttpMemberClient.callHost(() -> cluster.placement().replicas(table, shard));
+    }
+
+    @Override
+    public Map<NodeAddress, Optional<NewMember>> ask(Set<NodeAddress> members) {
         Map<NodeAddress, Optional<NewMember>> answers = new HashMap<>();
         for (NodeAddress member : members) {
             try {

@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.format.manifest.ReplicaDigest;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,8 +42,7 @@ public final class ShardLossDetector {
 
     private final LineageTracker tracker;
     private final SharedLineage sharedLineage;
-    private final Optional<ShardPlacement> placement;
-    private final NewMemberQuery members;
+    private final Supplier<NewMemberQuery> cluster;
 
     /** The shards that the last comparison at each location has left undecided. */
     private final Map<Location, List<Suspect>> undecided = new ConcurrentHashMap<>();
@@ -64,16 +63,11 @@ public final class ShardLossDetector {
      */
     private record Suspect(TableName table, int shard, BackupEntry backup, Set<NodeAddress> replicas) {}
 
-    /** @param placement empty for a single node */
-    public ShardLossDetector(
-            LineageTracker tracker,
-            SharedLineage sharedLineage,
-            Optional<ShardPlacement> placement,
-            NewMemberQuery members) {
+    /** @param cluster is asked only after the node has opened */
+    public ShardLossDetector(LineageTracker tracker, SharedLineage sharedLineage, Supplier<NewMemberQuery> cluster) {
         this.tracker = tracker;
         this.sharedLineage = sharedLineage;
-        this.placement = placement;
-        this.members = members;
+        this.cluster = cluster;
     }
 
     /** Tells whether this member has yet to compare its shards with the backups at a location. Does not block. */
@@ -82,14 +76,14 @@ public final class ShardLossDetector {
     }
 
     private Optional<NewMember> pending(Location location) {
-        return tracker.state().newMember().filter(self -> placement.isPresent() && !self.hasCompared(location));
+        return tracker.state().newMember().filter(self -> sharedLineage.isCluster() && !self.hasCompared(location));
     }
 
     /** Learns which members are older, which needs no store. One of them may lose its disk next, after it has passed its shards on. */
     void meetMembers(Location location) throws InterruptedIOException {
         if (isPending(location)) {
             try {
-                ask(placement.orElseThrow().members().keySet());
+                ask(cluster.get().members());
             } catch (Exception e) {
                 Interrupts.throwIfInterrupted(e);
                 LOG.debug("The members are unknown", e);
@@ -99,9 +93,9 @@ public final class ShardLossDetector {
 
     private Map<NodeAddress, Optional<NewMember>> ask(Set<NodeAddress> addresses) {
         Set<NodeAddress> unknown = new TreeSet<>(addresses);
-        unknown.remove(placement.orElseThrow().self());
+        unknown.removeIf(cluster.get()::isSelf);
         tracker.state().newMember().ifPresent(self -> unknown.removeAll(self.olderMembers()));
-        Map<NodeAddress, Optional<NewMember>> answers = members.ask(unknown);
+        Map<NodeAddress, Optional<NewMember>> answers = cluster.get().ask(unknown);
         tracker.olderMembersFound(answers.entrySet().stream()
                 .filter(answer -> answer.getValue().isEmpty())
                 .map(Map.Entry::getKey)
@@ -183,7 +177,7 @@ public final class ShardLossDetector {
     }
 
     private List<Suspect> suspects(ManifestTable table, BackupEntry backup) throws InterruptedIOException {
-        ShardPlacement host = placement.orElseThrow();
+        NewMemberQuery host = cluster.get();
         // A host that has not loaded its tables yet knows no shards, and its answer about replicas means nothing then.
         Set<Integer> present = askHost(() -> host.shards(table.name())).orElse(Set.of());
         List<Suspect> suspects = new ArrayList<>();
@@ -195,7 +189,8 @@ public final class ShardLossDetector {
                     ? Set.of()
                     : askHost(() -> host.replicas(table.name(), shard.id())).orElse(Set.of());
             if (replicas.isEmpty()
-                    || (replicas.contains(host.self()) && shard.replicas().get().equals(ReplicaDigest.of(replicas)))) {
+                    || (replicas.stream().anyMatch(host::isSelf)
+                            && shard.replicas().get().equals(ReplicaDigest.of(replicas)))) {
                 suspects.add(new Suspect(table.name(), shard.id(), backup, replicas));
             }
         }
@@ -218,7 +213,7 @@ public final class ShardLossDetector {
             return Fate.UNKNOWN_PLACEMENT;
         }
         Set<NodeAddress> others = new HashSet<>(suspect.replicas());
-        others.remove(placement.orElseThrow().self());
+        others.removeIf(cluster.get()::isSelf);
         // A new replica has the shard too if it has met an older one, which may have lost its disk since.
         boolean hasSurvived = !Collections.disjoint(others, older)
                 || others.stream()
