@@ -171,9 +171,10 @@ public record ForgottenSettingGuard(
         changed.put(setting, setting.valueIn(policy));
         Optional<RetentionRule> before = ruleWith(values);
         Optional<RetentionRule> after = ruleWith(changed);
-        return before.isPresent() && after.isPresent()
-                ? !after.get().union(before.get()).equals(after.get())
-                : before.isPresent() || after.isPresent();
+        if (before.isEmpty() || after.isEmpty()) {
+            return before.isPresent() || after.isPresent();
+        }
+        return !after.get().union(before.get()).equals(after.get());
     }
 
     /** Returns the settings that the operator should set again. */

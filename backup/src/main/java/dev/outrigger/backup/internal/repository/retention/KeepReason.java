@@ -11,19 +11,21 @@ public sealed interface KeepReason {
     /** The node's present data has neither made nor adopted the backup. */
     record Foreign() implements KeepReason {}
 
-    /** @param rule for which the backup was made, and which this node does not have */
+    /** The backup was made for no rule, or for one that this node does not have. */
     record NoRule(Optional<RuleName> rule) implements KeepReason {}
 
     /** The backup has a table from before immutable files changed. */
     record BeforeChange(CopyBeforeChange copy) implements KeepReason {}
 
-    /** @param reason why the backup stays among the backups of its hold */
+    /** The backup stays for a reason that counts only the backups of its hold. */
     record Held(KeepReason reason) implements KeepReason {}
 
-    /** @param certain false if the backup is not counted on, but may be good */
+    /** The backup is the newest good one, or may be if its damage is not certain. */
     record LastGoodBackup(boolean certain) implements KeepReason {}
 
     /**
+     * The calendar of the rule keeps the backup.
+     *
      * @param periods the settings and periods that keep the backup
      * @param lastCopy that would keep the backup without the calendar. A period can last for years, and must not hide that newer backups
      *     lack a table
@@ -33,7 +35,11 @@ public sealed interface KeepReason {
     /** Too few good backups of the rule are newer. */
     record Recent(RetentionRule rule, long newerGood) implements KeepReason {}
 
-    /** @param missing a table of the backup that no newer backup has */
+    /**
+     * The backup has a copy of a table that must stay.
+     *
+     * @param missing a table of the backup that no newer backup has
+     */
     record LastCopy(Kind kind, TableName table, Optional<TableName> missing) implements KeepReason {
 
         /** Which copy of the table the backup has. */
@@ -51,18 +57,26 @@ public sealed interface KeepReason {
         }
     }
 
-    /** @param copy that the backup has if only foreign backups count */
+    /** The backup has a last copy if only foreign backups count. */
     record AmongForeign(LastCopy copy) implements KeepReason {}
 
     /** The backup is from before the replacement notice that shows now. */
     record BeforeNotice() implements KeepReason {}
 
-    /** @param isAgeKnown whether the store has told when it received this backup and the newest one */
+    /**
+     * The backup is not as old as the rule demands.
+     *
+     * @param isAgeKnown whether the store has told when it received this backup and the newest one
+     */
     record Young(Duration minAge, boolean isAgeKnown) implements KeepReason {}
 
-    /** @param reason why the rule of the original keeps a recently adopted backup; empty if it keeps all, or is not known */
+    /**
+     * A restore has just adopted the backup, and the settings of this node keep less than the original's.
+     *
+     * @param reason why the rule of the original keeps it; empty if that keeps all backups, or is not known
+     */
     record Adopted(DeferredSettings deferred, Optional<KeepReason> reason) implements KeepReason {}
 
-    /** @param reason why the backup stays if the interim backups of a loss do not count */
+    /** The backup stays if the interim backups of a loss do not count. */
     record WithoutInterim(KeepReason reason) implements KeepReason {}
 }
