@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool.simulator;
 import static dev.outrigger.backup.tool.simulator.Rules.require;
 
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -99,7 +100,7 @@ record RetentionRules(World world) {
     }
 
     /** Checks that every protection ends. Called when the node has made a backup at the location, so that it has just applied its rule. */
-    void checkNothingIsHoarded(Node node, Site site) {
+    void checkNothingIsHoarded(Node node, Site site) throws IOException {
         Volume volume = node.volume;
         if (world.nodes.size() > 1
                 || node.showsNotice()
@@ -113,7 +114,12 @@ record RetentionRules(World world) {
                 .toList();
         Instant protectedUntil = volume.mayHaveAdoptedAt.plus(WEEK).plus(MARGIN);
         boolean isLower = node.given == Given.LOWER && world.clock.instant().isAfter(protectedUntil);
+        // The hold of a copy protects data that this node has not restored, so only a dismissal ends it.
+        long heldForCopy = world.hadCopy ? site.lastOpenHold() : 0;
         for (Backup backup : ofRule) {
+            if (backup.sequence <= heldForCopy) {
+                continue;
+            }
             List<Backup> newer = newer(backup, ofRule.stream())
                     .filter(other -> other.withoutNotice && !other.isPartial && volume.made.contains(other))
                     .filter(other -> other.tables.keySet().containsAll(neededTables(volume, backup)))

@@ -49,6 +49,7 @@ record Rules(World world) {
         RetentionRules retention = new RetentionRules(world);
         List<Backup> before = world.ofWriter();
         world.comeToRest();
+        world.hadCopy |= world.nodes.size() > 1;
         for (Node node : world.nodes) {
             node.restoreStall.disarm();
             if (!node.restoreStall.isActive()) { // The stall is for the backup that passes the restore.
@@ -69,9 +70,11 @@ record Rules(World world) {
         world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
         made.forEach(this::checkMade);
         changed.stream().filter(backup -> !backup.exists).forEach(backup -> retention.checkDeleted(backup, before));
-        made.stream()
-                .filter(backup -> backup.writer.equals(World.WRITER))
-                .forEach(backup -> retention.checkNothingIsHoarded(maker(backup), backup.site));
+        for (Backup backup : made) {
+            if (backup.writer.equals(World.WRITER)) {
+                retention.checkNothingIsHoarded(maker(backup), backup.site);
+            }
+        }
         for (Node node : world.nodes) {
             node.wasBackingUp = !node.unfinishedBackups().isEmpty();
             node.mayHaveShownNotice = node.showsNotice() || (node.mayHaveShownNotice && node.wasBackingUp);

@@ -19,9 +19,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A location, whose volume can be unmounted. The nodes then see the bare mount point, which keeps what they write there. */
 final class Site {
+
+    private static final Pattern OPEN_HOLD = Pattern.compile("[^~]+~hold~([0-9]+)");
 
     final Path directory;
     boolean isMounted = true;
@@ -76,6 +80,16 @@ final class Site {
         };
         return (ObjectStore)
                 Proxy.newProxyInstance(ObjectStore.class.getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
+    }
+
+    /** Returns the highest sequence number of a hold that has recorded no restore, or 0. */
+    long lastOpenHold() throws IOException {
+        return FileTree.list(directory).stream()
+                .map(file -> OPEN_HOLD.matcher(file.getFileName().toString()))
+                .filter(Matcher::matches)
+                .mapToLong(hold -> Long.parseLong(hold.group(1)))
+                .max()
+                .orElse(0);
     }
 
     /** Returns the manifests of the backups that exist, by id. */

@@ -56,6 +56,9 @@ final class World {
 
     boolean hadAccident;
 
+    /** Whether two nodes have ever run at once. */
+    boolean hadCopy;
+
     /** Whether the first transfer of a node that starts now stalls. */
     boolean isHostBusy;
 
