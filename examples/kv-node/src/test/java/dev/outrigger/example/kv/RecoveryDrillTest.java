@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -151,11 +152,14 @@ class RecoveryDrillTest {
 
     /** Starts the node that is to be lost in the middle of its transfers. */
     private NodeProcess startInterruptible(RecoveryDrill drill, String name) throws IOException {
+        // Otherwise the setting of the replacement would count as a lower one, and wait for 7 days.
+        List<String> machine = new ArrayList<>(RecoveryDrill.machineOptions());
+        machine.add(ScheduledNode.KEPT_BY_SETTING);
         NodeProcess node = ScheduledNode.launch(
                         Files.createDirectory(directory.resolve(name)),
                         List.of(LOCATION),
                         Optional.empty(),
-                        RecoveryDrill.machineOptions(),
+                        machine,
                         drill.nodeOptions())
                 .awaitReadiness();
         drill.useSidecar(node.opsPort());

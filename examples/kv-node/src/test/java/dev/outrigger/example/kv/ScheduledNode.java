@@ -3,6 +3,7 @@ package dev.outrigger.example.kv;
 import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
@@ -22,6 +24,9 @@ final class ScheduledNode {
 
     /** The number of backups that the rule keeps at each location. */
     static final int KEPT = 2;
+
+    /** The option of the JVM with which an operator has set that number, so that the node records it. Needs a single location. */
+    static final String KEPT_BY_SETTING = "-Dtest.setting=true";
 
     private static final String LOCATIONS = "test.locations";
     private static final String INTERVAL = "test.interval";
@@ -93,6 +98,9 @@ final class ScheduledNode {
             BackupPolicy policy = BackupPolicy.at(location).keepLast(KEPT);
             builder.policy(interval.map(time -> policy.backupEvery(time, Duration.ZERO))
                     .orElse(policy));
+        }
+        if (Boolean.getBoolean("test.setting")) {
+            builder.settings(Settings.of(Map.of("backup-keep-last", Integer.toString(KEPT))));
         }
         builder.clock(() -> Instant.now().plus(Switch.WRONG_CLOCK.isOn(directory) ? YEAR : Duration.ZERO));
         builder.throttle(Throttle.unless(() -> Switch.NO_TRANSFERS.isOn(directory)));
