@@ -84,7 +84,8 @@ class BackupRestoreOrderTest {
                 new NodeAddress("n2"),
                 false,
                 List.of(table),
-                Map.of());
+                Map.of(),
+                0);
     }
 
     @Test

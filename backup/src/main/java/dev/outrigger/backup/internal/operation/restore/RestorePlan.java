@@ -65,20 +65,6 @@ public record RestorePlan(
         obstacles = Map.copyOf(obstacles);
     }
 
-    /** Creates a plan for which no member has downloaded anything. */
-    public RestorePlan(
-            RestoreId restore,
-            BackupId backup,
-            String location,
-            String token,
-            RestoreMode mode,
-            NodeAddress coordinator,
-            boolean isDraft,
-            List<PlannedTable> tables,
-            Map<NodeAddress, String> obstacles) {
-        this(restore, backup, location, token, mode, coordinator, isDraft, tables, obstacles, 0);
-    }
-
     /** Tells whether a document in the plan store is the plan of a restore. */
     public static boolean isPlan(RestoreId name) {
         return !name.value().startsWith(SCHEDULE_PREFIX);
@@ -96,12 +82,12 @@ public record RestorePlan(
 
     /** Returns a copy that no member runs yet. */
     public RestorePlan draftedBy(NodeAddress member) {
-        return new RestorePlan(restore, backup, location, token, mode, member, true, tables, Map.of());
+        return new RestorePlan(restore, backup, location, token, mode, member, true, tables, Map.of(), 0);
     }
 
     /** Returns a copy that members run. */
     public RestorePlan activated() {
-        return new RestorePlan(restore, backup, location, token, mode, coordinator, false, tables, Map.of());
+        return new RestorePlan(restore, backup, location, token, mode, coordinator, false, tables, Map.of(), 0);
     }
 
     /** Returns a copy with another coordinator. */

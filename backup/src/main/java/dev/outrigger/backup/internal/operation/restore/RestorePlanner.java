@@ -124,7 +124,8 @@ public final class RestorePlanner {
                 RestorePlan.SINGLE_NODE,
                 false,
                 tables,
-                Map.of());
+                Map.of(),
+                0);
     }
 
     /** Returns what an operator should know about the restore that {@link #plan} has returned last. */

@@ -38,7 +38,8 @@ class RestorePlansTest {
             List.of(
                     PlannedTable.of(ORDERS, new TableName("old-orders"), TableState.STAGING, Set.of(0, 1), 7),
                     PlannedTable.of(USERS, USERS, TableState.SKIPPED, Set.of(0), 5)),
-            Map.of());
+            Map.of(),
+            0);
 
     @Test
     void aPlanIsReadAsWritten() throws IOException {
