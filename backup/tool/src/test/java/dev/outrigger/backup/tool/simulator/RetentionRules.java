@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool.simulator;
 
 import static dev.outrigger.backup.tool.simulator.Rules.require;
 
+import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +20,8 @@ record RetentionRules(World world) {
 
     /** The history sees an adoption only when the nodes have come to rest. */
     private static final Duration MARGIN = Duration.ofHours(1);
+
+    private static final int STACKED_HOLDS = 3;
 
     /** Notes whether a node may have replaced the original's settings at the location. */
     void noteSettings(Node node) {
@@ -114,10 +117,9 @@ record RetentionRules(World world) {
                 .toList();
         Instant protectedUntil = volume.mayHaveAdoptedAt.plus(WEEK).plus(MARGIN);
         boolean isLower = node.given == Given.LOWER && world.clock.instant().isAfter(protectedUntil);
-        // The hold of a copy protects data that this node has not restored, so only a dismissal ends it.
-        long heldForCopy = world.hadCopy ? site.lastOpenHold() : 0;
+        long held = lastHeld(site, ofRule);
         for (Backup backup : ofRule) {
-            if (backup.sequence <= heldForCopy) {
+            if (backup.sequence <= held) {
                 continue;
             }
             List<Backup> newer = newer(backup, ofRule.stream())
@@ -131,6 +133,20 @@ record RetentionRules(World world) {
                     world.hadAccident ? "a protection does not end" : "retention keeps too much without an accident",
                     backup + " beside " + newer);
         }
+    }
+
+    /**
+     * Returns the last sequence number that a hold may still protect. The hold of a copy is on data that this node has not restored, so only a
+     * dismissal ends it. The holds of losses without a backup between them expire one cleanup after the other.
+     */
+    private long lastHeld(Site site, List<Backup> backups) throws IOException {
+        return site.holds().stream()
+                .filter(hold -> hold.restored()
+                        .map(last -> backups.stream().allMatch(backup -> backup.sequence <= last + STACKED_HOLDS))
+                        .orElse(world.hadCopy))
+                .mapToLong(HoldName::sequence)
+                .max()
+                .orElse(0);
     }
 
     private Set<String> neededTables(Volume volume, Backup backup) {

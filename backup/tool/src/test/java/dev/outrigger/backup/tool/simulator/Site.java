@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.file.internal.FileTree;
@@ -15,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +28,7 @@ import java.util.regex.Pattern;
 /** A location, whose volume can be unmounted. The nodes then see the bare mount point, which keeps what they write there. */
 final class Site {
 
-    private static final Pattern OPEN_HOLD = Pattern.compile("[^~]+~hold~([0-9]+)");
+    private static final Pattern HOLD = Pattern.compile("([^~]+)~hold~([0-9]+)(?:~([0-9]+))?");
 
     final Path directory;
     boolean isMounted = true;
@@ -82,14 +85,15 @@ final class Site {
                 Proxy.newProxyInstance(ObjectStore.class.getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
     }
 
-    /** Returns the highest sequence number of a hold that has recorded no restore, or 0. */
-    long lastOpenHold() throws IOException {
+    List<HoldName> holds() throws IOException {
         return FileTree.list(directory).stream()
-                .map(file -> OPEN_HOLD.matcher(file.getFileName().toString()))
+                .map(file -> HOLD.matcher(file.getFileName().toString()))
                 .filter(Matcher::matches)
-                .mapToLong(hold -> Long.parseLong(hold.group(1)))
-                .max()
-                .orElse(0);
+                .map(hold -> new HoldName(
+                        hold.group(1),
+                        Long.parseLong(hold.group(2)),
+                        Optional.ofNullable(hold.group(3)).map(Long::parseLong)))
+                .toList();
     }
 
     /** Returns the manifests of the backups that exist, by id. */
