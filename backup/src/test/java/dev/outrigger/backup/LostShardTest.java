@@ -490,6 +490,19 @@ class LostShardTest {
 
     @Test
     void aPlanStoreThatHangsDoesNotHoldUpTheListOfBackups() throws Exception {
+        whileThePlanStoreOfN2Hangs(
+                n2 -> assertThat(n2.get("/backups?location=" + TEST_LOCATION)).startsWith("200 "));
+    }
+
+    @Test
+    @Tag("slow")
+    void aDismissalIsRefusedWhileThePlanStoreHangs() throws Exception {
+        whileThePlanStoreOfN2Hangs(n2 -> assertThat(TestNode.responseText(n2.send(Method.DELETE, "/replacement", "")))
+                .startsWith("503")
+                .contains("not dismissed", "plan store"));
+    }
+
+    private void whileThePlanStoreOfN2Hangs(Consumer<TestCluster.Node> check) throws Exception {
         cluster.leaders.put(1, "n1");
         stop("n2");
         AtomicReference<CountDownLatch> answers = new AtomicReference<>(new CountDownLatch(0));
@@ -501,9 +514,7 @@ class LostShardTest {
         answers.set(new CountDownLatch(1));
         try {
             backUp("n1", "real");
-
-            assertThat(cluster.node("n2").get("/backups?location=" + TEST_LOCATION))
-                    .startsWith("200 ");
+            check.accept(cluster.node("n2"));
         } finally {
             answers.get().countDown();
         }

@@ -18,6 +18,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,6 +37,9 @@ import java.util.stream.Stream;
 public final class ReplacementService {
 
     private static final Log LOG = Log.of("outrigger.backup");
+
+    /** How long a dismissal waits for the plan store. That may have to elect a leader. */
+    private static final Duration DISMISSAL_PATIENCE = Duration.ofSeconds(10);
 
     private final LineageTracker tracker;
     private final SharedLineage sharedLineage;
@@ -300,10 +304,16 @@ public final class ReplacementService {
     /**
      * Adopts the backups that the node's writer has now, releases all its holds, and ends the notice.
      *
-     * @throws IOException if a location fails; the notice ends all the same, and that location is updated when it answers
+     * @throws IOException if a location fails; the notice ends all the same, and that location is updated when it answers.
+     *     Also if the plan store of a cluster hangs; nothing changes then
      */
     public void dismiss() throws IOException {
-        sharedLineage.followBriefly(); // The operator may have read the notice of another member.
+        // The operator may have read the notice of another member. Without that, this one would release the holds and
+        // leave the notice.
+        if (!sharedLineage.followWithin(DISMISSAL_PATIENCE)) {
+            throw new ExplainedException(
+                    "The notice is not dismissed, because the cluster's plan store does not answer. Try again when the cluster is healthy.");
+        }
         tracker.dismissed(now());
         changed();
         List<IOException> failures = new ArrayList<>();

@@ -98,21 +98,29 @@ public final class SharedLineage {
 
     /** Works like {@link #follow}, but goes on with the present lineage if the plan store does not answer soon. */
     void followBriefly() {
+        followWithin(PATIENCE);
+    }
+
+    /** Works like {@link #follow}. Returns false if the plan store neither answers nor fails within a time. */
+    boolean followWithin(Duration patience) {
         if (plans.isEmpty()) {
-            return;
+            return true;
         }
+        long deadline = System.nanoTime() + patience.toNanos();
         following.tryStart(() -> {
             follow();
             return true;
         });
         try {
-            following.await(System.nanoTime() + PATIENCE.toNanos());
+            following.await(deadline);
         } catch (InterruptedIOException e) {
-            Thread.currentThread().interrupt(); // The caller's next request fails.
+            Thread.currentThread().interrupt();
+            return false;
         }
+        return System.nanoTime() - deadline < 0;
     }
 
-    /** Returns the call of {@link #followBriefly}, which must be closed. */
+    /** Returns the call of {@link #followWithin}, which must be closed. */
     BackgroundCall<?> following() {
         return following;
     }
