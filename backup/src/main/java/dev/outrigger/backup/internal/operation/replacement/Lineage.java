@@ -110,7 +110,11 @@ record Lineage(
     }
 
     /** Tells whether a backup is an interim one only for the loss of other tables, so that its copy of this table is real. */
-    boolean precedesLossOf(TableName table, Location location, long sequence) {
+    boolean precedesLossOf(TableName table, Location location, BackupEntry backup) {
+        if (backup.stamp().filter(this::hasMade).isEmpty()) {
+            return false; // A copy under the same writer has losses of its own.
+        }
+        long sequence = backup.sequence();
         Map<Boolean, List<ShardLoss>> ofTable = shardLosses.stream()
                 .filter(loss -> !loss.isDismissed())
                 .collect(Collectors.partitioningBy(loss -> loss.tables().contains(table)));

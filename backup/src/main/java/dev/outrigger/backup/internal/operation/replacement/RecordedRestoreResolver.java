@@ -106,7 +106,7 @@ final class RecordedRestoreResolver {
                 restore.tables().stream()
                         .filter(backup.tables()::contains)
                         .filter(table -> sources.doubt(backup) == Doubt.NONE
-                                || lineage.precedesLossOf(table, repository.location(), backup.sequence()))
+                                || lineage.precedesLossOf(table, repository.location(), backup))
                         .forEach(back::add);
             }
         });

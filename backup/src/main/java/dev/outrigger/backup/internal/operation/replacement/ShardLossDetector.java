@@ -117,6 +117,9 @@ public final class ShardLossDetector {
         Optional<BackupEntry> later = backups.all().stream()
                 .takeWhile(backup -> !self.get().isNewerThan(location, backup))
                 .filter(BackupEntry::hasAllTables)
+                .filter(backup -> backup.stamp()
+                        .filter(tracker.state().lineage()::hasMade)
+                        .isPresent())
                 .findFirst();
         // The host never tells the placement of a table that was dropped.
         List<Suspect> suspects = suspects(repository, earlier).stream()

@@ -78,7 +78,7 @@ final class ShardLossHolds {
     private SuggestedBackup withoutDoubtOfOtherTables(SuggestedBackup suggested) {
         BackupEntry backup = suggested.backup();
         Lineage lineage = tracker.state().lineage();
-        return backup.tables().stream().allMatch(table -> lineage.precedesLossOf(table, location, backup.sequence()))
+        return backup.tables().stream().allMatch(table -> lineage.precedesLossOf(table, location, backup))
                 ? new SuggestedBackup(backup, Doubt.NONE)
                 : suggested;
     }
