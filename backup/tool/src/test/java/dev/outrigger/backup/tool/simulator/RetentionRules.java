@@ -137,13 +137,13 @@ record RetentionRules(World world) {
 
     /**
      * Returns the last sequence number that a hold may still protect. The hold of a copy is on data that this node has not restored, so only a
-     * dismissal ends it. The holds of losses without a backup between them expire one cleanup after the other.
+     * dismissal ends it. The holds of losses without a whole backup between them expire one cleanup after the other, from the latest.
      */
     private long lastHeld(Site site, List<Backup> backups) throws IOException {
+        long lastRestore = site.lastRestore();
+        boolean isRecent = backups.stream().allMatch(backup -> backup.sequence <= lastRestore + STACKED_HOLDS);
         return site.holds().stream()
-                .filter(hold -> hold.restored()
-                        .map(last -> backups.stream().allMatch(backup -> backup.sequence <= last + STACKED_HOLDS))
-                        .orElse(world.hadCopy))
+                .filter(hold -> hold.restored().isPresent() ? isRecent : world.hadCopy)
                 .mapToLong(HoldName::sequence)
                 .max()
                 .orElse(0);
