@@ -295,6 +295,7 @@ final class Actions {
     void revert(Node node) throws Exception {
         int snapshot = choices.next(snapshots.size());
         world.log("revert " + node + " to snapshot " + snapshot);
+        world.hadCopy = true;
         world.stop(node);
         Volume volume = snapshots.get(snapshot).copyTo(world.newPath());
         volume.noteLoss(world.ofWriter());

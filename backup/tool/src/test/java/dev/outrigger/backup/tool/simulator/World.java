@@ -56,7 +56,7 @@ final class World {
 
     boolean hadAccident;
 
-    /** Whether two nodes have ever run at once. */
+    /** Whether two nodes have ever run at once, or a node was reverted to a snapshot, which is a copy of its earlier self. */
     boolean hadCopy;
 
     /** Whether the first transfer of a node that starts now stalls. */
