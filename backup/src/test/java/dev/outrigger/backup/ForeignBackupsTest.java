@@ -230,6 +230,24 @@ class ForeignBackupsTest {
     }
 
     @Test
+    void theNoticeEndsAtOnceWhenTheCopyHasDeletedSeveralBackups() throws Exception {
+        List<String> ids = List.of("copy-1", "copy-2", "copy-3", "copy-4");
+        try (ReplaceableNode copy = newCopy(builder -> builder)) {
+            copy.start();
+            ids.forEach(id -> copy.requestBackup(id, "\"table_names\":[\"orders\",\"users\"]"));
+            host.backUp("noticed");
+            awaitNotice(OTHER_DATA);
+            for (String id : ids) {
+                String answer = copy.node.delete("/backups/" + id + "?last=true&location=" + TEST_LOCATION);
+                copy.node.await(TestNode.jobIdOf(answer), "completed");
+            }
+        }
+        host.backUp("next");
+
+        assertThat(host.note()).isEmpty();
+    }
+
+    @Test
     void theNoticeNeverPutsAnInterimBackupOnTopOfARealOne() throws Exception {
         host.loseTheDisk();
         host.start();

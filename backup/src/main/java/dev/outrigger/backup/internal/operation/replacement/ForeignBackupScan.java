@@ -51,6 +51,9 @@ final class ForeignBackupScan {
     /** Guarded by the lock. */
     private final WriterIndexCache indexCache;
 
+    /** The last backup that has raised the notice and was then found gone. Guarded by the lock. */
+    private Optional<BackupId> lastGone = Optional.empty();
+
     private volatile List<SuggestedBackup> toRestore = List.of();
 
     ForeignBackupScan(
@@ -152,6 +155,14 @@ final class ForeignBackupScan {
             } catch (BadManifestException e) {
                 LOG.debug("The manifest of backup {} cannot be read any more", sighted.get(), e);
             }
+        }
+        boolean isGone = sighted.isPresent()
+                && backups.stream().noneMatch(backup -> backup.id().equals(sighted.get()));
+        if (isGone && !sighted.equals(lastGone)) {
+            // Whoever has deleted it may have deleted others. The notice would name them one scan after the other.
+            indexCache.forget(any -> true);
+            backups = indexCache.read(repository);
+            lastGone = sighted;
         }
         return backups;
     }
