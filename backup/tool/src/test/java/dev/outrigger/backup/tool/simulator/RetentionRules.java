@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,8 +21,6 @@ record RetentionRules(World world) {
 
     /** The history sees an adoption only when the nodes have come to rest. */
     private static final Duration MARGIN = Duration.ofHours(1);
-
-    private static final int STACKED_HOLDS = 3;
 
     /** Notes whether a node may have replaced the original's settings at the location. */
     void noteSettings(Node node) {
@@ -102,22 +101,25 @@ record RetentionRules(World world) {
         }
     }
 
-    /** Checks that every protection ends. Called when the node has made a backup at the location, so that it has just applied its rule. */
-    void checkNothingIsHoarded(Node node, Site site) throws IOException {
+    /** Describes a backup that no setting keeps. Called when the node has just applied its rule at the location. */
+    Optional<String> findHoarded(Node node, Site site) throws IOException {
         Volume volume = node.volume;
         if (world.nodes.size() > 1
                 || node.showsNotice()
                 || node.hasUnfinishedJobs()
                 || !volume.owned.containsAll(world.ofWriter())
                 || (world.mayHaveRecordedLower && node.given != Given.LOWER)) {
-            return;
+            return Optional.empty();
         }
         List<Backup> ofRule = world.ofWriter().stream()
                 .filter(backup -> backup.isVisible() && backup.site.equals(site) && backup.hasRule)
                 .toList();
         Instant protectedUntil = volume.mayHaveAdoptedAt.plus(WEEK).plus(MARGIN);
         boolean isLower = node.given == Given.LOWER && world.clock.instant().isAfter(protectedUntil);
-        long held = lastHeld(site, ofRule);
+        // The hold of a copy is on data that this node has not restored, so it may last until a dismissal.
+        long held = world.hadCopy
+                ? site.holds().stream().mapToLong(HoldName::sequence).max().orElse(0)
+                : 0;
         for (Backup backup : ofRule) {
             if (backup.sequence <= held) {
                 continue;
@@ -127,26 +129,12 @@ record RetentionRules(World world) {
                     .filter(other -> other.tables.keySet().containsAll(neededTables(volume, backup)))
                     .toList();
             boolean isOldest = backup.equals(ofRule.get(0));
-            require(
-                    world.keep.values(node.given).allows(backup, newer, isOldest)
-                            || (!isLower && world.keep.original().allows(backup, newer, isOldest)),
-                    world.hadAccident ? "a protection does not end" : "retention keeps too much without an accident",
-                    backup + " beside " + newer);
+            if (!world.keep.values(node.given).allows(backup, newer, isOldest)
+                    && (isLower || !world.keep.original().allows(backup, newer, isOldest))) {
+                return Optional.of(backup + " beside " + newer);
+            }
         }
-    }
-
-    /**
-     * Returns the last sequence number that a hold may still protect. The hold of a copy is on data that this node has not restored, so only a
-     * dismissal ends it. The holds of losses without a whole backup between them expire one cleanup after the other, from the latest.
-     */
-    private long lastHeld(Site site, List<Backup> backups) throws IOException {
-        long lastRestore = site.lastRestore();
-        boolean isRecent = backups.stream().allMatch(backup -> backup.sequence <= lastRestore + STACKED_HOLDS);
-        return site.holds().stream()
-                .filter(hold -> hold.restored().isPresent() ? isRecent : world.hadCopy)
-                .mapToLong(HoldName::sequence)
-                .max()
-                .orElse(0);
+        return Optional.empty();
     }
 
     private Set<String> neededTables(Volume volume, Backup backup) {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Violation;
+import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskState;
@@ -23,6 +24,8 @@ record Rules(World world) {
     private static final Duration SEARCH = Duration.ofMinutes(11);
 
     private static final Duration DAY = Duration.ofDays(1);
+
+    private static final int MAX_CLEANUPS = 3;
 
     /** Lets the nodes finish the step and look around, and checks what they have done and what they show. */
     void check() throws Exception {
@@ -70,14 +73,14 @@ record Rules(World world) {
         world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
         made.forEach(this::checkMade);
         changed.stream().filter(backup -> !backup.exists).forEach(backup -> retention.checkDeleted(backup, before));
-        for (Backup backup : made) {
-            if (backup.writer.equals(World.WRITER)) {
-                retention.checkNothingIsHoarded(maker(backup), backup.site);
-            }
-        }
         for (Node node : world.nodes) {
             node.wasBackingUp = !node.unfinishedBackups().isEmpty();
             node.mayHaveShownNotice = node.showsNotice() || (node.mayHaveShownNotice && node.wasBackingUp);
+        }
+        for (Backup backup : made) {
+            if (backup.writer.equals(World.WRITER)) {
+                checkNothingIsHoarded(maker(backup), backup.site);
+            }
         }
         world.observedAt = world.clock.instant();
         return !changed.isEmpty();
@@ -147,6 +150,24 @@ record Rules(World world) {
         }
         new OrderRules(world).checkContent(node, backup);
         new OrderRules(world).checkDate(backup);
+    }
+
+    /**
+     * Checks that every protection ends. That may take further cleanups: a backup stays while it is being restored, and the holds of several
+     * losses expire one after the other.
+     */
+    private void checkNothingIsHoarded(Node node, Site site) throws Exception {
+        RetentionRules retention = new RetentionRules(world);
+        for (int i = 0; i < MAX_CLEANUPS && retention.findHoarded(node, site).isPresent(); i++) {
+            world.log("  " + node + " cleans up " + site);
+            node.running.send(Method.POST, "/gc", "{\"location\":\"" + site.url() + "\"}");
+            observe();
+        }
+        Optional<String> hoarded = retention.findHoarded(node, site);
+        require(
+                hoarded.isEmpty(),
+                world.hadAccident ? "a protection does not end" : "retention keeps too much without an accident",
+                hoarded.orElse(""));
     }
 
     private void checkNotice(Node node) {

@@ -29,7 +29,6 @@ import java.util.regex.Pattern;
 final class Site {
 
     private static final Pattern HOLD = Pattern.compile("([^~]+)~hold~([0-9]+)(?:~([0-9]+))?");
-    private static final Pattern RESTORED = Pattern.compile("[^~]+~(?:hold|interim)~[0-9]+~([0-9]+)(?:\\.json)?");
 
     final Path directory;
     boolean isMounted = true;
@@ -95,16 +94,6 @@ final class Site {
                         Long.parseLong(hold.group(2)),
                         Optional.ofNullable(hold.group(3)).map(Long::parseLong)))
                 .toList();
-    }
-
-    /** Returns the last sequence number from before the latest restore that has closed a hold, also if that hold has expired. */
-    long lastRestore() throws IOException {
-        return FileTree.list(directory).stream()
-                .map(file -> RESTORED.matcher(file.getFileName().toString()))
-                .filter(Matcher::matches)
-                .mapToLong(record -> Long.parseLong(record.group(1)))
-                .max()
-                .orElse(0);
     }
 
     /** Returns the manifests of the backups that exist, by id. */
