@@ -156,14 +156,15 @@ class ThrottledBucketTest {
         assertThat(at.restore("b1", "?dry_run=true")).as("without a listing").startsWith("200");
     }
 
-    @Test
-    void aJobThatIsCancelledDoesNotWaitForTheEndOfThrottling() throws Exception {
-        start(1, builder -> builder);
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void aJobThatIsCancelledDoesNotWaitForTheEndOfThrottling(int minutesOfRetries) throws Exception {
+        start(1, builder -> builder.retryFor(Duration.ofMinutes(minutesOfRetries)));
         s3.fault = call -> Optional.of(Answer.error(503, "SlowDown"))
                 .filter(any ->
                         call.operation().equals("PutObject") && call.key().startsWith("kv/shard-"));
         at.node.send(Method.POST, "/backup", at.request("b1", ""));
-        await().until(() -> s3.calls.stream().anyMatch(call -> call.key().startsWith("kv/shard-")));
+        await().until(() -> s3.calls.stream().map(s3.fault).anyMatch(Optional::isPresent));
         String job = at.node.jobs("backup").get(0).string("id");
 
         at.node.post("/jobs/" + job + "/cancel", "");

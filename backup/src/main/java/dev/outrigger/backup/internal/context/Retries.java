@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 public final class Retries {
 
     /** Repeats nothing. */
-    public static final Retries NONE = new OutageTracker(() -> 0, Duration.ZERO).retries(new JobControl() {});
+    public static final Retries NONE = none(new JobControl() {});
 
     /** Stands for all requests at a location. The success of any of them shows that this kind works again. */
     public static final String ANY_KIND = "";
@@ -63,6 +63,11 @@ public final class Retries {
         this.outages = outages;
         this.ticker = outages.ticker();
         this.control = control;
+    }
+
+    /** Returns retries that repeat nothing, and still tell a throttled request when the job {@linkplain #mustStop must stop}. */
+    public static Retries none(JobControl control) {
+        return new OutageTracker(() -> 0, Duration.ZERO).retries(control);
     }
 
     public boolean isEnabled() {

@@ -121,7 +121,8 @@ public final class BackupTask extends JobAttempt {
             // Does not retry, because this call holds a lock that routes and health checks need.
             attempt.stampWith(services.replacement()
                     .beforeBackup(
-                            repository.retrying(Retries.NONE), request.tables().isEmpty()));
+                            repository.retrying(Retries.none(control)),
+                            request.tables().isEmpty()));
             BackupOutcome outcome = runInTurn(attempt, snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())

@@ -37,7 +37,7 @@ public final class TaskJobControl implements JobControl {
     private final JobProgress progress; // guarded by itself
     private final long startedAt = System.nanoTime();
 
-    private volatile Retries retries = Retries.NONE;
+    private volatile Retries retries = Retries.none(this);
     private volatile BooleanSupplier mustYield = () -> false;
 
     /** Receives the transfers of a job. Called by many threads. */

@@ -203,7 +203,7 @@ public final class RepositoryFactory implements BackupRepository.Opener {
             throws IOException, RejectedRequestException {
         Retries retries = job.retries();
         if (!retries.isEnabled()) {
-            return opener.open(location);
+            return opener.open(location).retrying(retries);
         }
         try (Retries.Tries tries = retries.begin(parseLocation(location), Retries.ANY_KIND)) {
             while (true) {

@@ -113,7 +113,8 @@ public final class ShardTask implements TaskHandler {
             throw new BackupConflictException(refusal.get());
         }
         // Does not retry, because this call holds a lock that routes and health checks need.
-        services.replacement().beforeShards(repository.retrying(Retries.NONE), request.table(), request.shards());
+        services.replacement()
+                .beforeShards(repository.retrying(Retries.none(control)), request.table(), request.shards());
         AlreadyWrittenShards earlier = AlreadyWrittenShards.of(services.queue().tasks(TYPE), request);
         AssignedShardBackup backup = new AssignedShardBackup(
                 services.backup(), request, repository, control, earlier, shardHandler.lastLock());
