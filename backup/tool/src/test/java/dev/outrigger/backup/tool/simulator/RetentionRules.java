@@ -38,8 +38,11 @@ record RetentionRules(World world) {
     void checkRecord(Node node) {
         boolean hasForgotten =
                 node.given == Given.NOTHING && !world.keep.ofHost().equals(world.keep.original());
+        // A bare mount point has none of the adopted backups, so a copy records its value there.
+        boolean isBare = world.sites.stream().anyMatch(site -> !site.isMounted);
         require(
                 world.mayHaveRecordedLower
+                        || (isBare && world.hadCopy)
                         || hasForgotten
                         || node.failing.values().stream().noneMatch(message -> message.contains("backup-keep-")),
                 "the setting of a copy fails a check",
