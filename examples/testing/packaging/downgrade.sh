@@ -103,7 +103,7 @@ write_series() {
     sleep 3 # Younger files are read again.
     start today "$version"
     for number in 1 2 3 4; do back_up "$number"; done
-    request /metrics | grep '^outrigger_backup_skipped_bytes_total [1-9]' >/dev/null || fail "no file was skipped"
+    [[ $(skipped_bytes) == [1-9]* ]] || fail "no file was skipped"
     delete b1
     delete b3
     only_used_pieces_are_left
@@ -126,12 +126,20 @@ continue_with_release() {
     stop
 }
 
+skipped_bytes() { request /metrics | sed -n 's/^outrigger_backup_skipped_bytes_total //p'; }
+
 continue_with_today() {
+    sleep 3 # The release has restored the files, and younger ones are read again.
     start today "$version"
     back_up 6
+    [[ $(skipped_bytes) =~ ^0(\.0)?$ ]] || fail "files were skipped, although the release has made the last backup"
+    stop
+    start today "$version"
+    back_up 7
+    [[ $(skipped_bytes) == [1-9]* ]] || fail "no file was skipped after a restart"
     result "$(post /gc)" >/dev/null
     only_used_pieces_are_left
-    check today b4 b5 b6
+    check today b4 b5 b6 b7
     if compgen -G "$home/backups/pieces/*-damaged"; then fail "the series counts as damaged"; fi
     stop
 }
@@ -186,3 +194,4 @@ cp examples/testing/packaging/SeriesNode.java "$work/today"
 write_long_series
 downgrade_to 0.4.0 959f1246 < <(sed '/\.immutable(/d' examples/testing/packaging/SeriesNode.java)
 downgrade_to 0.5.0 2eafda76 <examples/testing/packaging/SeriesNode.java
+downgrade_to 0.6.0 1b0aaa00 <examples/testing/packaging/SeriesNode.java

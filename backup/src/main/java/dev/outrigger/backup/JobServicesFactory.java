@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -159,7 +160,8 @@ final class JobServicesFactory {
                         PieceSettings.MAX_PIECE_BYTES,
                         settings.stateDirectory.resolve(JobStateStores.PARTS)),
                 names,
-                new KnownFiles(),
+                new KnownFiles(
+                        Optional.of(JobStateStores.knownFiles(settings.stateDirectory)), settings.policies::schedule),
                 ownership);
     }
 }

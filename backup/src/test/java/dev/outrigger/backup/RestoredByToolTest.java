@@ -6,8 +6,10 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
 import dev.outrigger.testing.NeedsUnix;
@@ -98,6 +100,17 @@ class RestoredByToolTest {
         assertThat(host.kept()).containsExactly("next");
         assertThat(host.holds(TEST_LOCATION)).isEmpty();
         awaitSettled();
+    }
+
+    @Test
+    void theNodeDropsWhatItKnewOfTheRestoredTables() throws Exception {
+        host.close();
+        Path cache = JobStateStores.knownFiles(host.state).resolve("place");
+        TestFiles.write(cache.resolve("table-orders/0"), "known");
+        TestFiles.write(cache.resolve("table-other/0"), "known");
+        host.restoreWithTool("real");
+        host.start();
+        assertThat(FileTree.list(cache)).containsExactly(cache.resolve("table-other"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.outrigger.backup;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,7 @@ import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -240,11 +242,24 @@ class UnnoticedChangesTest {
         assertNextBackupHas(Map.of(FILE, OTHER_MIDDLE));
     }
 
-    /** The time stays while a page is dirty, and some file systems set it only when the file is closed. */
+    /** A follower of Kafka truncates its log, and then appends the records of the new leader. */
+    @Test
+    void anOpenSegmentThatIsRewrittenToTheSameLengthIsBackedUp() throws Exception {
+        layout.appendOnly(name -> true);
+        try (FileChannel writer = FileChannel.open(file, WRITE)) {
+            backUpUntilSkipped();
+            writer.truncate(MIDDLE).write(ByteBuffer.wrap(OTHER_MIDDLE, MIDDLE, BYTES - MIDDLE), MIDDLE);
+            Files.setLastModifiedTime(file, FileTime.from(OLD.toInstant().plusSeconds(1))); // It is at rest again.
+            backUp();
+        }
+        assertThat(records()).isEmpty();
+        assertRestores("b" + backups, Map.of(FILE, OTHER_MIDDLE));
+    }
+
+    /** Some file systems set the time only when the file is closed. */
     @Test
     void aWriteThroughADescriptorThatWasOpenDuringTheBackupIsBackedUp() throws Exception {
-        layout.appendOnly(name -> true); // Otherwise the snapshot would copy the file.
-        FileChannel writer = FileChannel.open(file, WRITE);
+        FileChannel writer = FileChannel.open(file, APPEND); // The snapshot would copy a file that is open otherwise.
         try (writer) {
             backUp();
             write(FILE, OTHER_MIDDLE);
@@ -264,6 +279,19 @@ class UnnoticedChangesTest {
         backUp();
         mapping.put(0, OTHER_MIDDLE[MIDDLE]);
         assertNextBackupHas(Map.of(FILE, OTHER_MIDDLE));
+    }
+
+    @Test
+    void aKnownSegmentIsReadOnceItIsMapped() throws Exception {
+        layout.appendOnly(name -> true);
+        backUpUntilSkipped();
+        String before = skippedBytes();
+        try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
+            MappedByteBuffer mapping = channel.map(FileChannel.MapMode.READ_WRITE, MIDDLE, 1);
+            backUp();
+            assertThat(mapping.get(0)).isEqualTo(FIRST[MIDDLE]);
+        }
+        assertThat(skippedBytes()).isEqualTo(before);
     }
 
     @Test
@@ -305,11 +333,11 @@ class UnnoticedChangesTest {
     }
 
     @Test
-    void bitRotThatIsFirstReadAfterARestartIsBackedUpUnnoticed() throws Exception {
+    void bitRotThatIsFirstReadAfterARestartIsReported() throws Exception {
         backUpUntilSkipped();
-        write(FILE, OTHER_MIDDLE);
         stop();
-        assertNextBackupHas(Map.of(FILE, OTHER_MIDDLE));
+        write(FILE, OTHER_MIDDLE);
+        assertNextReadingReports(OTHER_MIDDLE);
     }
 
     /** Overwrites a file that exists. */
@@ -393,7 +421,7 @@ class UnnoticedChangesTest {
     }
 
     private void assertNextReadingReports(byte[] content) throws IOException {
-        for (int i = 0; i < BACKUPS_PER_READING && records().isEmpty(); i++) {
+        for (int i = 0; i < BACKUPS_PER_READING && (node == null || records().isEmpty()); i++) {
             backUp();
         }
         assertThat(records()).hasSize(1);

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.directory;
 
-import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -27,9 +26,13 @@ final class ChangedLinkedFiles {
         return taken;
     }
 
-    /** Tells whether a file may still be linked although the last snapshot was stale. Copying all immutable files could take hours. */
-    synchronized boolean spares(LiveFile file, boolean isImmutable, Use use) {
-        return isImmutable && use.equals(Use.NONE) && !files.contains(keyOf(file));
+    /**
+     * Tells whether a file may still be linked although the last snapshot was stale. Copying all immutable files could take hours.
+     *
+     * @param isIdle see {@link LiveTable#isIdle}
+     */
+    synchronized boolean spares(LiveFile file, boolean isImmutable, boolean isIdle) {
+        return isImmutable && isIdle && !files.contains(keyOf(file));
     }
 
     private static Object keyOf(LiveFile file) {

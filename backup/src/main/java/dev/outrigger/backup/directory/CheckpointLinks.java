@@ -84,7 +84,8 @@ final class CheckpointLinks {
         boolean isOverwritten = settings.changedInPlace.test(file.name())
                 || ((use.writes() || use.maps()) && !settings.appendOnly.test(file.name()));
         boolean disturbsFingerprint = settings.fingerprint.isPresent() && (file.bytes() == 0 || !use.equals(Use.NONE));
-        boolean isTrusted = lastStale.isEmpty() || lastStale.spares(file, settings.isImmutable(file.name()), use);
+        boolean isTrusted = lastStale.isEmpty()
+                || lastStale.spares(file, settings.isImmutable(file.name()), table.isIdle(file, use));
         if (!isTrusted || use.locks() || isOverwritten || disturbsFingerprint) {
             replace(file);
         } else {

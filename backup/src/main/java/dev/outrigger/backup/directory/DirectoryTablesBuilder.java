@@ -148,19 +148,20 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
 
     /**
      * Names the files that never change once the host has written and closed them, such as the table files of RocksDB.
-     * The host may rename, replace or delete them. An incremental backup skips such a file if this process has read it
-     * before, and it still has the same device, inode, length, modification time and first and last 4 KiB. This also
-     * applies to the hard links in a {@link #checkpoint}.
+     * The host may rename, replace or delete them. An incremental backup skips such a file if this node has read it
+     * before, and it still has the same inode, length, modification time and first and last 4 KiB, and the same device
+     * or path. This also applies to the hard links in a {@link #checkpoint}.
      *
      * <p>Default: no file is named, and each backup reads all files.
      *
-     * <p>A file is read again if it was less than 2 seconds old or open for writing at its last reading. Files below
-     * 1 MiB and files that the snapshot copies are always read, and so are all files on other systems than Linux. Each
-     * backup also reads a share of the others, so that a wrong declaration shows within 30 backups. Until then, backups
-     * have the old content.
+     * <p>A file is read again if it is less than 2 seconds old, or open or mapped for writing, or was so at its last
+     * reading. Files below 1 MiB and files that the snapshot copies are always read, and so are all files on other
+     * systems than Linux. Each backup also reads a share of the others, so that a wrong declaration shows within 30
+     * backups or 7 days of the schedule, whichever is longer. Until then, backups have the old content.
      *
-     * <p>This does not apply to a file that {@link #changedInPlace} names too. A file that {@link #appendOnly} names
-     * too may grow. It is linked as that method says, and skipped once it is closed and has stopped growing.
+     * <p>This does not apply to a file that {@link #changedInPlace} names too. Name the segments of a log both here and
+     * with {@link #appendOnly}. Such a file may grow, and is skipped once it has stopped growing, even if the host keeps
+     * it open for writing.
      *
      * @param isImmutable receives the path of a file within its table, with {@code /} as the separator
      */

@@ -55,7 +55,7 @@ record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number,
 
     @Override
     public boolean isAtRest(FileIdentity identity, IdleFileCheck idleCheck) {
-        return idleCheck.isAtRest(identity, table.clockOffset());
+        return idleCheck.isAtRest(identity, table.clockOffset(), table.isAppendOnly(file));
     }
 
     /** Tells whether length or time show a change since the snapshot. Opens no file. */

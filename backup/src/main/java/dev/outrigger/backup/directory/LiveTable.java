@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.disk.OpenFiles;
+import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -83,6 +84,20 @@ final class LiveTable {
     /** Returns how far the clock of the file system was ahead of this machine's at the last snapshot. */
     Duration clockOffset() {
         return clockOffset;
+    }
+
+    /** Tells whether the host has declared a file append-only. */
+    boolean isAppendOnly(LiveFile file) {
+        return settings.appendOnly.test(file.name());
+    }
+
+    /** Tells whether the host no longer writes to a file: it has closed it, or keeps an append-only file open and has not written to it recently. */
+    boolean isIdle(LiveFile file, Use use) {
+        Instant recent = Instant.now().plus(clockOffset).minusNanos(SnapshotContext.RECENT_NANOS);
+        return use.equals(Use.NONE)
+                || (isAppendOnly(file)
+                        && !use.maps()
+                        && Instant.EPOCH.plusNanos(file.modified()).isBefore(recent));
     }
 
     /** Tells whether the host has mapped a file for writing. */

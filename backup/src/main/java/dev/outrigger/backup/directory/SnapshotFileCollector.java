@@ -126,7 +126,7 @@ final class SnapshotFileCollector extends TableFileVisitor {
         LiveFile file = LiveFile.of(name, attributes, !isOverwritten && (isDeclared || use.appends()));
         boolean isRecent = moment.isRecent(file);
         boolean isImmutable = !isInPlace && settings.immutable.test(name);
-        boolean isTrusted = !moment.copiesAll() || stale.spares(file, isImmutable, use);
+        boolean isTrusted = !moment.copiesAll() || stale.spares(file, isImmutable, table.isIdle(file, use));
         boolean mayLink = isTrusted && !use.locks() && !isOverwritten && (file.grows() || !isRecent);
         OptionalInt link = mayLink ? links.link(path, file.identity()) : OptionalInt.empty();
         if (link.isPresent()) {

@@ -64,12 +64,13 @@ public record ShardFile(String path, long bytes, Opener opener) {
 
     /**
      * Creates the entry of a file on disk that never changes once it is complete, such as a table file of RocksDB. An incremental backup
-     * skips such a file if this process has read it before, and it still has the same device, inode, length, modification time and first
-     * and last 4 KiB. The path may differ. So pass the engine's own file or a hard link to it, and use {@link #of} for a copy.
+     * skips such a file if this node has read it before, and it still has the same inode, length, modification time and first and last
+     * 4 KiB, and the same device or path. So pass the engine's own file or a hard link to it, and use {@link #of} for a copy.
      *
-     * <p>A file is read again if it was less than 2 seconds old or open for writing at its last reading. Files below 1 MiB are always read,
-     * and so are all files on other systems than Linux. Each backup also reads a share of the others, so that a wrong declaration shows
-     * within 30 backups. Until then, backups have the old content.
+     * <p>A file is read again if it is less than 2 seconds old, or open or mapped for writing, or was so at its last reading. So a log must
+     * close its full segments, or open them only for reading. Files below 1 MiB are always read, and so are all files on other systems than
+     * Linux. Each backup also reads a share of the others, so that a wrong declaration shows within 30 backups or 7 days of the schedule,
+     * whichever is longer. Until then, backups have the old content.
      *
      * <p>As with {@link #of}, each backup opens and closes the file, which releases the POSIX locks that this process has on it.
      *

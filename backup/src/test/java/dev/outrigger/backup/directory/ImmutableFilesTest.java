@@ -22,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -124,19 +126,47 @@ class ImmutableFilesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFileThatIsAlsoAppendOnlyMayGrowAndIsAtRestOnceItIsClosed(Kind kind) throws Exception {
+    void aFileThatIsAlsoAppendOnlyMayGrowAndIsAtRestWhileItIsOpen(Kind kind) throws Exception {
         settings.appendOnly(name -> true);
         FileChannel writer = FileChannel.open(file, WRITE);
         try (writer) {
-            assertThat(identityAtRest(kind)).isEmpty();
+            assertThat(identityAtRest(kind)).isPresent();
         }
-        assertThat(identityAtRest(kind)).isPresent();
         try (TableSnapshot snapshot = snapshot(kind)) {
             Files.writeString(file, " and more", APPEND);
             assertThat(only(snapshot).identity()).isEmpty();
             assertThat(TestHost.read(snapshot)).containsEntry("1.sst", "first");
         }
         assertThat(host.closings).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFileThatIsOnlyOpenForAppendingIsNotAtRest(Kind kind) throws Exception {
+        FileChannel writer = FileChannel.open(file, APPEND);
+        try (writer) {
+            assertThat(identityAtRest(kind)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSnapshotAfterAStaleOneLinksTheOpenSegmentsThatHaveStoppedGrowing(Kind kind) throws Exception {
+        settings.appendOnly(name -> name.endsWith(".sst"));
+        host.write("orders/2.sst", "second");
+        try (TableSnapshot snapshot = snapshot(kind)) {
+            host.write("orders/rows", "r");
+            assertThatThrownBy(() -> TestHost.read(snapshot)).isInstanceOf(StaleSnapshotException.class);
+        }
+        FileChannel full = FileChannel.open(file, WRITE);
+        FileChannel growing = FileChannel.open(file.resolveSibling("2.sst"), WRITE);
+        Files.setLastModifiedTime(
+                file.resolveSibling("2.sst"), FileTime.from(Instant.now().plusSeconds(600)));
+        try (full;
+                growing;
+                TableSnapshot snapshot = snapshot(kind)) {
+            assertThat(declared(snapshot)).extracting(ShardFile::path).containsExactly("1.sst");
+        }
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
  * @param random makes names that nobody else uses; safe for use by many threads
  * @param pieces how incremental backups are made
  * @param names returns the names that the checks and routes of the library have in the sidecar
- * @param knownFiles the immutable files that this process has read
+ * @param knownFiles the immutable files that this node has read
  * @param ownership which backups of the writer belong to the present data of the node
  */
 public record BackupContext(

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.disk;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.outrigger.backup.internal.disk.OpenFiles.WrittenInodes;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Tells which files are at rest: old enough, and not open or mapped for writing in this process. One scan of the process's open files serves many
@@ -36,8 +36,8 @@ public final class IdleFileCheck {
     // Guarded by this.
     private Optional<Look> last = Optional.empty();
 
-    /** @param written the inodes of the files that are open or mapped for writing; empty if the system does not report them */
-    private record Look(long beginNanos, long validNanos, Optional<Set<Long>> written) {
+    /** @param written empty if the system does not report them */
+    private record Look(long beginNanos, long validNanos, Optional<WrittenInodes> written) {
 
         boolean isValidAt(long nowNanos) {
             return nowNanos >= beginNanos && nowNanos - beginNanos < validNanos;
@@ -59,11 +59,23 @@ public final class IdleFileCheck {
      *
      * @param clockOffset how far the clock of the file system is ahead of this machine's
      */
-    public synchronized boolean isAtRest(FileIdentity file, Duration clockOffset) {
+    public boolean isAtRest(FileIdentity file, Duration clockOffset) {
+        return isAtRest(file, clockOffset, false);
+    }
+
+    /**
+     * Tells whether a file is at rest.
+     *
+     * @param isAppendOnly whether each write of the host changes its length. It may then be open for writing. It must not be mapped, because
+     *     a write through a mapping changes neither the length nor always the time
+     */
+    public synchronized boolean isAtRest(FileIdentity file, Duration clockOffset, boolean isAppendOnly) {
         Look look = look();
         return file.modifiedNanos() <= look.beginNanos() + clockOffset.toNanos() - MIN_AGE_NANOS
-                && look.written().isPresent()
-                && !look.written().get().contains(file.inode());
+                && look.written()
+                        .filter(written -> isAppendOnly || !written.open().contains(file.inode()))
+                        .filter(written -> !written.mapped().contains(file.inode()))
+                        .isPresent();
     }
 
     /** Returns false if the system does not tell which files are open. No file is at rest then. Does not trigger a scan. */
@@ -75,14 +87,14 @@ public final class IdleFileCheck {
         long begin = MILLISECONDS.toNanos(clock.millis());
         if (last.isEmpty() || !last.get().isValidAt(begin)) {
             long started = System.nanoTime();
-            Optional<Set<Long>> written = readWritten();
+            Optional<WrittenInodes> written = readWritten();
             long valid = Math.max(MIN_VALID_NANOS, (System.nanoTime() - started) * SHARE_OF_TIME);
             last = Optional.of(new Look(begin, valid, written));
         }
         return last.get();
     }
 
-    private Optional<Set<Long>> readWritten() {
+    private Optional<WrittenInodes> readWritten() {
         try {
             return OpenFiles.readWrittenInodes(process);
         } catch (IOException | DirectoryIteratorException | NumberFormatException e) {

@@ -19,7 +19,7 @@ public interface ImmutableFile {
 
     /**
      * Tells whether a later write would change the identity: the file is two seconds old, and this process has it neither open nor mapped
-     * for writing. Returns false on any doubt. Ask before you read the file.
+     * for writing. An append-only file may be open. Returns false on any doubt. Ask before you read the file.
      */
     boolean isAtRest(FileIdentity identity, IdleFileCheck idleCheck);
 }

@@ -75,6 +75,14 @@ public final class OpenFiles {
         }
     }
 
+    /**
+     * The inodes of the files that this process can write to.
+     *
+     * @param open through a descriptor
+     * @param mapped through a mapping
+     */
+    record WrittenInodes(Set<Long> open, Set<Long> mapped) {}
+
     private OpenFiles(Path process) {
         this.process = process;
         this.isKnown = isTold(process);
@@ -135,17 +143,17 @@ public final class OpenFiles {
      * Returns the inodes of the files that are open or mapped for writing, in any directory and under any name, even a deleted one. Leaves
      * out the devices, because to ask for them would block on a hung mount. Empty if the system does not tell what is open.
      */
-    static Optional<Set<Long>> readWrittenInodes(Path process) throws IOException {
+    static Optional<WrittenInodes> readWrittenInodes(Path process) throws IOException {
         OpenFiles open = new OpenFiles(process);
         if (!open.isKnown) {
             return Optional.empty();
         }
-        Set<Long> inodes = new HashSet<>();
+        WrittenInodes inodes = new WrittenInodes(new HashSet<>(), new HashSet<>());
         try (DirectoryStream<Path> all = Files.newDirectoryStream(process.resolve("fd"))) {
             for (Path descriptor : all) {
                 try {
                     if (isWritableFile(descriptor)) {
-                        inodes.add(open.inodeOf(descriptor));
+                        inodes.open().add(open.inodeOf(descriptor));
                     }
                 } catch (IOException e) {
                     throwUnlessClosed(descriptor, e);
@@ -155,7 +163,7 @@ public final class OpenFiles {
         // After the descriptors, since a host maps a file before it closes it.
         open.forEachMapping(line -> {
             if (isSharedAndWritable(line)) {
-                inodes.add(Long.parseUnsignedLong(fieldsOf(line)[FIELDS_BEFORE_PATH - 1]));
+                inodes.mapped().add(Long.parseUnsignedLong(fieldsOf(line)[FIELDS_BEFORE_PATH - 1]));
             }
         });
         return Optional.of(inodes);

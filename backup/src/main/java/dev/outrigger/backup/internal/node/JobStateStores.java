@@ -40,6 +40,11 @@ public record JobStateStores(
         return List.of(state.resolve(TASKS), state.resolve(PLANS), state.resolve(PARTS));
     }
 
+    /** Returns the cache of known files. It lies among the parts, since older releases could take a new directory for a table. */
+    public static Path knownFiles(Path state) {
+        return state.resolve(PARTS).resolve("known-files");
+    }
+
     /**
      * Opens the stores below a directory. Only one process can have them open.
      *

@@ -135,6 +135,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
         Stream<String> backups =
                 services.order().unfinishedBackups().map(job -> job.id().value());
         Set<String> jobs = Stream.concat(restores, backups).collect(Collectors.toSet());
+        markers.restoredTables().forEach(services.restore().knownFiles()::forget);
         services.toolRestores().learn(markers, jobs, services.queue().now());
         if (services.filledTables().wereEmptied()) {
             services.toolRestores().supersedeAll(jobs); // What they have done so far is gone.

@@ -92,6 +92,20 @@ class IdleFileCheckTest {
     }
 
     @Test
+    void anAppendOnlyFileMayBeOpenButNotYoung() throws IOException {
+        FileChannel channel = FileChannel.open(file, WRITE);
+        try (channel) {
+            assertThat(isAtRestIfAppendOnly()).isTrue();
+            setAge(Duration.ofMillis(1999));
+            assertThat(isAtRestIfAppendOnly()).isFalse();
+        }
+    }
+
+    private boolean isAtRestIfAppendOnly() {
+        return new IdleFileCheck(PROCESS, clock).isAtRest(identity, Duration.ZERO, true);
+    }
+
+    @Test
     void aWriterCountsUnderANameThatIsGone() throws IOException {
         Path other = Files.createLink(directory.resolve("other"), file);
         FileChannel channel = FileChannel.open(other, WRITE);
@@ -110,6 +124,7 @@ class IdleFileCheckTest {
             }
             try {
                 assertThat(isAtRest()).as("%s", mode).isEqualTo(!mode.equals(MapMode.READ_WRITE));
+                assertThat(isAtRestIfAppendOnly()).as("%s", mode).isEqualTo(!mode.equals(MapMode.READ_WRITE));
             } finally {
                 Reference.reachabilityFence(mapping);
             }

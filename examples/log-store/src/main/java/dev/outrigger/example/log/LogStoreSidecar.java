@@ -16,6 +16,8 @@ record LogStoreSidecar(LogStore store, String location, int port) {
     OpsSidecar start() throws IOException {
         var logs = DirectoryTables.builder(store.root, log -> store.close(log.value()), log -> store.open(log.value()))
                 .writeLock(log -> store.lock)
+                .appendOnly(file -> file.endsWith(".log"))
+                .immutable(file -> file.endsWith(".log"))
                 .fingerprint(LogStore::length)
                 .open();
         Backups backups = Backups.builder("node-1", "log-store", "1.0", logs, logs, store.root.resolveSibling("ops"))

@@ -22,6 +22,17 @@ final class BackupNumbering {
         return count;
     }
 
+    /** Returns the number of the last backup. */
+    int count() {
+        return count;
+    }
+
+    /** Continues the numbering of an earlier process. */
+    void continueAfter(BackupId backup, int number) {
+        last = backup;
+        count = number;
+    }
+
     Optional<BackupId> last() {
         return Optional.ofNullable(last);
     }

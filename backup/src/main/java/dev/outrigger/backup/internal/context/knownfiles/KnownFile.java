@@ -16,6 +16,9 @@ final class KnownFile {
     /** The CRC32C of the content. */
     final int checksum;
 
+    /** The device in the last backup. A volume that is attached again can have another number. */
+    long device;
+
     /** The hash of the file's first path in the last backup. A file has several paths if the shard has hard links to it. */
     int pathHash;
 
@@ -36,9 +39,20 @@ final class KnownFile {
     BackupId committedIn;
 
     KnownFile(FileIdentity identity, int checksum, BackupId storedIn) {
+        this.device = identity.device();
         this.bytes = identity.bytes();
         this.endsHash = identity.endsHash();
         this.checksum = checksum;
         this.storedIn = storedIn;
+    }
+
+    /**
+     * Tells whether a file with the same {@link KnownShard.Key} is this one. Any one of device, path and ends may have changed: by a new attachment
+     * of the volume, a rename, or bit rot. If two have, it is a new file with a reused inode and a copied time.
+     */
+    boolean isSameFile(FileIdentity identity, String path) {
+        boolean hasDevice = device == identity.device();
+        boolean hasPath = pathHash == path.hashCode();
+        return endsHash == identity.endsHash() ? hasDevice || hasPath : hasDevice && hasPath;
     }
 }

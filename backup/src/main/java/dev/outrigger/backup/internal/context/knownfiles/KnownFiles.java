@@ -1,22 +1,28 @@
 package dev.outrigger.backup.internal.context.knownfiles;
 
+import dev.outrigger.backup.internal.context.knownfiles.KnownFilesCache.Place;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
-/** The known files of one node, for as long as its process runs. Safe for use by many threads. */
+/** The known files of one node. Safe for use by many threads. */
 public final class KnownFiles {
 
     /** Enough for the backups that run at the same time. */
     private static final int MAX_EVENTS = 64;
 
+    private final KnownFilesCache cache;
+    private final Function<Location, Optional<Schedule>> schedules;
     private final Map<Place, KnownLocation> locations = new ConcurrentHashMap<>();
 
     /** The events that {@link #isFirst} has seen, oldest first. Guarded by itself. */
@@ -25,18 +31,35 @@ public final class KnownFiles {
     /** The known tables that the host did not have when the last backup began. Guarded by this. */
     private Set<TableName> missing = Set.of();
 
-    private record Place(Location location, WriterName writer) {}
-
     private record Event(Location location, BackupId backup, String what) {}
 
-    /** Returns what is known at a location, which is nothing at first. Only for incremental backups: others can have any location. */
-    public KnownLocation at(Location location, WriterName writer) {
-        return locations.computeIfAbsent(new Place(location, writer), any -> new KnownLocation());
+    /** Creates the known files of a node that has no schedules, and keeps nothing beyond its process. */
+    public KnownFiles() {
+        this(Optional.empty(), location -> Optional.empty());
     }
 
-    /** Returns what is known at a location, if this process has written an incremental backup there. */
+    /**
+     * Reads nothing yet, so that the node starts as quickly with many files.
+     *
+     * @param directory of the cache; need not exist
+     * @param schedules returns the schedule of the backups at a location
+     */
+    public KnownFiles(Optional<Path> directory, Function<Location, Optional<Schedule>> schedules) {
+        this.cache = new KnownFilesCache(directory);
+        this.schedules = schedules;
+    }
+
+    /** Returns what is known at a location. Only for incremental backups: others can have any location. */
+    public KnownLocation at(Location location, WriterName writer) {
+        return locations.computeIfAbsent(
+                Place.of(location, writer),
+                place -> new KnownLocation(cache, place, RereadRotation.of(schedules.apply(location))));
+    }
+
+    /** Returns what is known at a location, if this node has written an incremental backup there. */
     public Optional<KnownLocation> find(Location location, WriterName writer) {
-        return Optional.ofNullable(locations.get(new Place(location, writer)));
+        Place place = Place.of(location, writer);
+        return locations.containsKey(place) || cache.has(place) ? Optional.of(at(location, writer)) : Optional.empty();
     }
 
     /** Returns the tables of which something is known, at any location. */
@@ -48,7 +71,10 @@ public final class KnownFiles {
 
     /** Forgets the files of a table at all locations. Differences that were found stay until they are recorded. */
     public void forget(TableName table) {
-        locations.values().forEach(location -> location.forget(table));
+        synchronized (cache) {
+            locations.values().forEach(location -> location.forget(table));
+            cache.remove(table);
+        }
     }
 
     /**
@@ -65,7 +91,12 @@ public final class KnownFiles {
      * would go on storing the old content.
      */
     public void doubtElsewhere(KnownLocation found, TableName table) {
-        locations.values().stream().filter(location -> !location.equals(found)).forEach(other -> other.doubt(table));
+        synchronized (cache) {
+            locations.values().stream()
+                    .filter(location -> !location.equals(found))
+                    .forEach(other -> other.doubt(table));
+            cache.doubtElsewhere(found.place, table);
+        }
     }
 
     /** Returns the number of known files. One that is known at two locations counts twice. */

@@ -9,9 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The known files of one shard, and where they are in the last lists that this process wrote. Guarded by its {@link KnownLocation}. */
+/** The known files of one shard, and where they are in the last lists that this node wrote. Guarded by its {@link KnownLocation}. */
 final class KnownShard {
 
     /** The base, and two lists whose backups may yet be committed. A backup that fails leaves the base as it was. */
@@ -32,13 +33,16 @@ final class KnownShard {
     BackupId plannedFor;
 
     /** The remembered piece lists. The one that was written or used last is at the end. */
-    private final List<WrittenList> lists = new ArrayList<>();
+    final List<WrittenList> lists = new ArrayList<>();
 
-    /** A file's identity without the hash of its first and last bytes, since bit rot can change those too. */
-    record Key(long device, long inode, long bytes, long modifiedNanos) {
+    /** The last archives of full backups. They have no lines, and only show that the cache has seen these backups. */
+    final List<WrittenList> archives = new ArrayList<>();
+
+    /** The parts of a file's identity that never change. See {@link KnownFile#isSameFile} for the others. */
+    record Key(long inode, long bytes, long modifiedNanos) {
 
         static Key of(FileIdentity identity) {
-            return new Key(identity.device(), identity.inode(), identity.bytes(), identity.modifiedNanos());
+            return new Key(identity.inode(), identity.bytes(), identity.modifiedNanos());
         }
     }
 
@@ -50,22 +54,44 @@ final class KnownShard {
         this.id = id;
     }
 
-    /** Returns a list that a manifest names, if this process has written it. */
+    NewestBackups.Shard name() {
+        return new NewestBackups.Shard(table, id);
+    }
+
+    /** Returns a list that a manifest names, if this node has written it. */
     Optional<WrittenList> useAsBase(Sha256 hash) {
         Optional<WrittenList> base =
                 lists.stream().filter(list -> list.hash().equals(hash)).findFirst();
         base.ifPresent(list -> {
             list.firstLines().keySet().forEach(file -> file.committedIn = list.backup());
-            add(list);
+            addList(list);
         });
         return base;
     }
 
-    void add(WrittenList list) {
-        lists.removeIf(other -> other.hash().equals(list.hash()));
-        lists.add(list);
-        if (lists.size() > MAX_LISTS) {
-            lists.remove(0);
+    void addList(WrittenList list) {
+        add(list, lists);
+    }
+
+    void addArchive(Sha256 hash, BackupId backup) {
+        add(new WrittenList(hash, backup, Map.of()), archives);
+    }
+
+    private static void add(WrittenList list, List<WrittenList> last) {
+        last.removeIf(other -> other.hash().equals(list.hash()));
+        last.add(list);
+        if (last.size() > MAX_LISTS) {
+            last.remove(0);
         }
+    }
+
+    /** Returns the remembered lists and archives. */
+    Stream<WrittenList> written() {
+        return Stream.concat(lists.stream(), archives.stream());
+    }
+
+    /** Makes the next backup read all files. */
+    void doubt() {
+        files.values().forEach(file -> file.isInDoubt = true);
     }
 }

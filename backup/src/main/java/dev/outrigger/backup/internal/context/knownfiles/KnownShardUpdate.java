@@ -29,11 +29,13 @@ public final class KnownShardUpdate {
     public static final class InBase {
 
         private final KnownFile file;
+        private final long device;
         private final int firstLine;
         private final boolean isDue;
 
-        private InBase(KnownFile file, int firstLine) {
+        private InBase(KnownFile file, long device, int firstLine) {
             this.file = file;
+            this.device = device;
             this.firstLine = firstLine;
             this.isDue = file.isDue || file.isInDoubt;
         }
@@ -62,20 +64,33 @@ public final class KnownShardUpdate {
         this.number = shard.backups.numberOf(backup);
     }
 
-    /** Tells whether this process has written the list of the base, and still remembers it. */
+    /** Tells whether this node has written the list of the base, and still remembers it. */
     public boolean knowsBase() {
         return base.isPresent();
     }
 
     /** Returns the file with an identity, if it was at rest when it was read, and the base has that content. */
-    public Optional<InBase> find(FileIdentity identity) {
+    public Optional<InBase> find(FileIdentity identity, String path) {
         synchronized (location) {
-            KnownFile file = shard.files.get(KnownShard.Key.of(identity));
-            if (file == null || file.endsHash != identity.endsHash()) {
-                return Optional.empty();
-            }
-            return base.map(list -> list.firstLines().get(file)).map(line -> new InBase(file, line));
+            return known(identity, path)
+                    .filter(file -> file.endsHash == identity.endsHash())
+                    .flatMap(file -> base.map(list -> list.firstLines().get(file))
+                            .map(line -> new InBase(file, identity.device(), line)));
         }
+    }
+
+    /** Tells whether a file is known with another checksum. */
+    public boolean contradicts(FileIdentity identity, String path, int checksum) {
+        synchronized (location) {
+            return known(identity, path)
+                    .filter(file -> file.checksum != checksum)
+                    .isPresent();
+        }
+    }
+
+    private Optional<KnownFile> known(FileIdentity identity, String path) {
+        return Optional.ofNullable(shard.files.get(KnownShard.Key.of(identity)))
+                .filter(file -> file.isSameFile(identity, path));
     }
 
     /**
@@ -85,7 +100,7 @@ public final class KnownShardUpdate {
      */
     public void skipped(InBase skipped, String path, int firstLine) {
         synchronized (location) {
-            stored(skipped.file, path);
+            stored(skipped.file, skipped.device, path);
         }
         firstLines.put(skipped.file, firstLine);
     }
@@ -101,12 +116,10 @@ public final class KnownShardUpdate {
     public boolean read(FileIdentity identity, String path, int checksum, boolean wasAtRest, int firstLine) {
         synchronized (location) {
             KnownShard.Key key = KnownShard.Key.of(identity);
-            // If both the hash of the ends and the path differ, this is a new file with a reused inode and a copied
-            // time.
-            Optional<KnownFile> known = Optional.ofNullable(shard.files.remove(key))
-                    .filter(file -> file.endsHash == identity.endsHash() || file.pathHash == path.hashCode());
+            Optional<KnownFile> known = known(identity, path);
+            shard.files.remove(key);
             Optional<KnownFile> changed = known.filter(file -> file.checksum != checksum);
-            changed.ifPresent(file -> location.differences().add(finding(file), path));
+            changed.ifPresent(file -> location.differences.add(finding(file), path));
             Optional<KnownFile> same = changed.isEmpty() ? known : Optional.empty();
             if (wasAtRest || same.isPresent()) {
                 // A new object is in no list, so the next backup reads a file that is not at rest now.
@@ -116,7 +129,7 @@ public final class KnownShardUpdate {
                 file.readIn = number;
                 file.isDue = false;
                 file.isInDoubt = false;
-                stored(file, path);
+                stored(file, identity.device(), path);
                 shard.files.put(key, file);
                 if (wasAtRest) {
                     firstLines.put(file, firstLine);
@@ -131,8 +144,9 @@ public final class KnownShardUpdate {
                 shard.table, shard.id, file.storedIn, Optional.ofNullable(file.committedIn), backup);
     }
 
-    private void stored(KnownFile file, String path) {
+    private void stored(KnownFile file, long device, String path) {
         if (seen.add(file)) {
+            file.device = device;
             file.pathHash = path.hashCode();
         }
         file.storedIn = backup;
@@ -144,11 +158,12 @@ public final class KnownShardUpdate {
     }
 
     /**
-     * Forgets the files that the shard no longer has. Called when all its files were read or skipped.
+     * Forgets the files that the shard no longer has, and writes the cache. Called when all files were read or skipped, and before the backup can be
+     * committed. So the cache has seen the newest committed backup, whenever the process ends.
      *
-     * @param list the hash of the new list, if the backup has one
+     * @param hash of the new list, or of the archive of a full backup
      */
-    public void finish(Optional<Sha256> list) {
+    public void finish(Sha256 hash, boolean isList) {
         synchronized (location) {
             shard.files.values().removeIf(file -> !seen.contains(file) && !unidentifiedPaths.contains(file.pathHash));
             for (KnownFile file : shard.files.values()) {
@@ -158,7 +173,12 @@ public final class KnownShardUpdate {
                 }
             }
             shard.backups.count(backup);
-            list.ifPresent(hash -> shard.add(new WrittenList(hash, backup, Map.copyOf(firstLines))));
+            if (isList) {
+                shard.addList(new WrittenList(hash, backup, Map.copyOf(firstLines)));
+            } else {
+                shard.addArchive(hash, backup);
+            }
         }
+        location.save(shard);
     }
 }

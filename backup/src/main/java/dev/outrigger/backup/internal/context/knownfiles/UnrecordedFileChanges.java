@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
  * The known files that were read with another checksum, until each has a record at the location. They outlast the backup that has found
@@ -43,13 +44,19 @@ public final class UnrecordedFileChanges {
         unrecorded.computeIfAbsent(finding, any -> new ArrayList<>()).add(path);
     }
 
-    /** Returns when all differences that were found before the call have a record. After a failure, the next call goes on. */
-    public void recordAll(Recorder recorder) throws IOException, InterruptedException {
+    synchronized boolean concern(KnownShard shard) {
+        return unrecorded.keySet().stream()
+                .anyMatch(finding -> finding.table().equals(shard.table) && finding.shard() == shard.id);
+    }
+
+    /** @param recorded is told of each finding when it has its record */
+    void recordAll(Recorder recorder, Consumer<Finding> recorded) throws IOException, InterruptedException {
         recording.lockInterruptibly();
         try {
             for (Map.Entry<Finding, List<String>> files : copy().entrySet()) {
                 recorder.write(files.getKey(), files.getValue());
                 remove(files.getKey(), files.getValue().size());
+                recorded.accept(files.getKey());
             }
         } finally {
             recording.unlock();

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.disk.FileIdentity;
 import dev.outrigger.backup.internal.disk.ImmutableFile;
 import dev.outrigger.backup.internal.format.archive.KnownFileSkipping;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
+import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.repository.pieces.PieceWriter;
 import dev.outrigger.backup.spi.ShardFile;
 import java.io.IOException;
@@ -80,10 +81,11 @@ final class ShardFileSkipping implements KnownFileSkipping {
             return read(FullReadReason.UNIDENTIFIED);
         }
         int firstLine = run.map(PieceWriter::pieceCount).orElse(0);
-        Optional<KnownShardUpdate.InBase> inBase = known.get().find(identity.get());
-        Optional<FullReadReason> obstacle = tryCopy(file, known.get(), inBase);
+        Optional<KnownShardUpdate.InBase> inBase = known.get().find(identity.get(), file.path());
+        // The host may have mapped a known file since its last reading.
+        boolean isAtRest = immutable.isAtRest(identity.get(), table.idleCheck);
+        Optional<FullReadReason> obstacle = tryCopy(file, known.get(), inBase.filter(any -> isAtRest));
         if (obstacle.isPresent()) {
-            boolean isAtRest = immutable.isAtRest(identity.get(), table.idleCheck);
             reading = new Reading(immutable, identity.get(), isAtRest, firstLine);
             return read(obstacle.get());
         }
@@ -156,6 +158,9 @@ final class ShardFileSkipping implements KnownFileSkipping {
         boolean isSame = now.equals(Optional.of(read.identity()));
         if (now.isPresent() && !isSame) { // It may be another file, whose checksum says nothing about the known one.
             update.readUnidentified(file.path());
+        } else if (!isSame && update.contradicts(read.identity(), file.path(), checksum)) {
+            // The host has truncated it and appended again, so the backup would have a mix of both contents.
+            throw new StaleSnapshotException(file.path());
         } else if (update.read(read.identity(), file.path(), checksum, read.wasAtRest() && isSame, read.firstLine())) {
             table.foundDifference();
             if (!hasFoundDifference) { // The process may not live to see the end of a long shard.
@@ -171,7 +176,7 @@ final class ShardFileSkipping implements KnownFileSkipping {
      * @param hash of the file that the manifest will name
      */
     void finish(String hash) throws IOException, InterruptedException {
-        update(false).ifPresent(known -> known.finish(run.map(any -> new Sha256(hash))));
+        update(false).ifPresent(known -> known.finish(new Sha256(hash), run.isPresent()));
         table.recordDifferences();
         // If there is no earlier backup and no large immutable file, a full read is expected and is not logged.
         if (whyRead != null

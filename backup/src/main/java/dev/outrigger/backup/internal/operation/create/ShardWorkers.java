@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.operation.create;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.disk.IdleFileCheck;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
@@ -20,6 +21,9 @@ public final class ShardWorkers implements AutoCloseable {
     final JobControl control;
     final ShardConcurrencyLimits limits;
     final TablesWithChangeRecords changedTables;
+
+    /** Shared by all shards, since the check has to inspect each file descriptor of the process. */
+    final IdleFileCheck idleCheck = new IdleFileCheck();
 
     /** Also used for the archives of full backups, since their upload parts need the memory that piece readers would use. */
     final PieceWorkers pieces;

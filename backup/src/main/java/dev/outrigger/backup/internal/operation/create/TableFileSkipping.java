@@ -30,8 +30,7 @@ final class TableFileSkipping {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** Shared by all shards, since the check has to inspect each file descriptor of the process. */
-    final IdleFileCheck idleCheck = new IdleFileCheck();
+    final IdleFileCheck idleCheck;
 
     private final BackupContext context;
     private final BackupRepository repository;
@@ -55,6 +54,7 @@ final class TableFileSkipping {
         this.context = workers.context;
         this.repository = workers.repository;
         this.control = workers.control;
+        this.idleCheck = workers.idleCheck;
         this.changedTables = workers.changedTables;
         this.explanations = explanations;
         this.table = table;
@@ -65,9 +65,10 @@ final class TableFileSkipping {
                 : files.find(repository.location(), context.writer());
     }
 
-    /** Records the file changes that an earlier attempt or backup could not record, and forgets dropped data. Called before the shards. */
+    /** Loads the cache, records the file changes that an earlier attempt or backup could not record, and forgets dropped data. Called before the shards. */
     void begin() throws IOException, InterruptedException {
         if (known.isPresent()) {
+            known.get().load(new NewestBackupSearch(repository, context.writer()));
             recordDifferences();
             known.get().beginTable(table, backup);
             if (files.isFirst(repository.location(), backup, "tables")) {
@@ -114,7 +115,7 @@ final class TableFileSkipping {
     /** Blocks until each file change that this process has found for the location has a change record there. */
     void recordDifferences() throws IOException, InterruptedException {
         if (known.isPresent()) {
-            known.get().differences().recordAll(this::writeRecord);
+            known.get().recordDifferences(this::writeRecord);
         }
     }
 

@@ -117,6 +117,11 @@ public final class ToolRestoreMarkers {
         return Set.copyOf(uncut.values());
     }
 
+    /** Returns the tables whose markers have a record, even a damaged one. */
+    public List<TableName> restoredTables() {
+        return uncut.keySet().stream().map(RestoreMarkerFile::table).toList();
+    }
+
     /** Returns the records, the oldest first. */
     List<ToolRestore> records() {
         return records.values().stream()

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.repository.retention;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
@@ -140,6 +141,11 @@ public record ConfiguredPolicies(
                 .filter(policy -> policy.rule().equals(rule.value()))
                 .map(policy -> policy.seriesLength().orElse(0))
                 .orElse(0);
+    }
+
+    /** Returns the schedule of the backups at a location, even while they are paused. */
+    public Optional<Schedule> schedule(Location location) {
+        return at(location).flatMap(RetentionRule::schedule);
     }
 
     /** Returns the locations that have a policy. */

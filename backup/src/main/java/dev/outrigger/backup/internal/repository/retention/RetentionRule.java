@@ -123,7 +123,7 @@ public record RetentionRule(
                 calendar.map(rule -> rule.reach(schedule(policy))).orElse(0L));
     }
 
-    private static Optional<Schedule> schedule(BackupPolicy policy) {
+    static Optional<Schedule> schedule(BackupPolicy policy) {
         return Schedule.of(
                 policy.backupInterval(),
                 policy.times().backups(),

@@ -1,13 +1,18 @@
 package dev.outrigger.backup.internal.context.knownfiles;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.disk.FileIdentity;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.Seeds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +29,7 @@ class RereadRotationTest {
 
     private static final long MIB = 1 << 20;
 
-    private final KnownLocation location = new KnownLocation();
+    private final KnownLocation location = new KnownFiles().at(TestRepository.MEMORY, new WriterName("n1"));
     private final Random random = Seeds.newRandom();
     private final List<Shard> shards = new ArrayList<>();
 
@@ -115,6 +120,22 @@ class RereadRotationTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        ",,30",
+        "P1D,,30",
+        "PT6H,,30",
+        "PT5H,,34",
+        "PT1H,,168",
+        "PT1S,,604800",
+        ",02:00,30",
+        ",0 * * * mon-fri,120"
+    })
+    void theRotationTakesThirtyBackupsOrSevenDays(Duration interval, String times, int length) {
+        Optional<Schedule> schedule = Schedule.of(Optional.ofNullable(interval), Optional.ofNullable(times), UTC);
+        assertThat(RereadRotation.of(schedule).backups()).isEqualTo(length);
+    }
+
     private Shard shard(String table, int id) {
         Shard shard = new Shard(table, id);
         shards.add(shard);
@@ -142,7 +163,8 @@ class RereadRotationTest {
             shard.backups++;
             KnownShardUpdate pass = location.beginShard(shard.table, shard.id, backup, shard.list);
             for (FileIdentity file : shard.files) {
-                Optional<KnownShardUpdate.InBase> known = pass.find(file).filter(found -> !found.isDue());
+                Optional<KnownShardUpdate.InBase> known =
+                        pass.find(file, "file").filter(found -> !found.isDue());
                 if (known.isPresent()) {
                     pass.skipped(known.get(), "file", 0);
                 } else {
@@ -152,7 +174,7 @@ class RereadRotationTest {
                 }
                 longestUnread = Math.max(longestUnread, shard.backups - readIn.get(file));
             }
-            pass.finish(list);
+            pass.finish(list.orElseThrow(), true);
             shard.list = list;
         }
         assertThat(longestUnread).isLessThan(30);

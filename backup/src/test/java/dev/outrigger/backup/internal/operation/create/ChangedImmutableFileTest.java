@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
-import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.create.ImmutableTables.File;
 import dev.outrigger.backup.internal.repository.ChangedFiles;
@@ -150,7 +149,7 @@ class ChangedImmutableFileTest {
     void afterAnAbortedBackupHasFoundADifferenceTheBaseLendsNoOldLines() throws Exception {
         a.rot();
         node.seriesLength = 0;
-        abortAtCommit();
+        node.abortAtCommit();
         node.removeRecords();
         node.seriesLength = 100;
         assertThat(node.backUp()).containsExactly("a");
@@ -158,7 +157,7 @@ class ChangedImmutableFileTest {
 
     @Test
     void theEarlierBackupIsNoneThatWasAborted() throws Exception {
-        abortAtCommit();
+        node.abortAtCommit();
         a.content[0]++;
         node.backUp();
         assertThat(node.records()).containsExactly(changed("b1", "b3", "a"));
@@ -178,7 +177,7 @@ class ChangedImmutableFileTest {
     void aFileThatAnAbortedBackupHasReadFromACopyIsComparedNext() throws Exception {
         a.rot();
         a.isDeclared = false;
-        abortAtCommit();
+        node.abortAtCommit();
         a.isDeclared = true;
         assertThat(node.backUp()).contains("a");
         assertThat(node.records()).containsExactly(changed("b1", "b3", "a"));
@@ -244,23 +243,16 @@ class ChangedImmutableFileTest {
     }
 
     @Test
-    void aChangeThatIsFirstReadAfterARestartIsStoredUnnoticed() throws Exception {
-        a.rot();
-        node.restart();
-        assertThat(node.backUp()).contains("a");
-        assertThat(node.records()).isEmpty();
-    }
-
-    private void abortAtCommit() {
-        RecordingControl cancels = new RecordingControl() {
-            @Override
-            public synchronized void phase(String name, long bytes, int shards) {
-                if (name.equals("committing")) {
-                    throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
-                }
-            }
+    void aKnownFileThatIsTruncatedAndGrowsAgainWhileItIsReadRepeatsTheSnapshot() throws Exception {
+        node.seriesLength = 1;
+        a.whenOpened = () -> {
+            a.whenOpened = () -> {};
+            a.content = new byte[4_000];
+            a.modified++;
+            a.hasIdentity = false;
         };
-        assertThatThrownBy(node.next(cancels)::run).isInstanceOf(JobStoppedException.class);
+        assertThat(node.backUp()).filteredOn("a"::equals).hasSize(2);
+        assertThat(node.records()).isEmpty();
     }
 
     private static boolean isWrite(Operation operation) {

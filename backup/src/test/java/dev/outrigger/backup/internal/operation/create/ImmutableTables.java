@@ -103,9 +103,10 @@ final class ImmutableTables implements BackupSource {
     }
 
     private synchronized InputStream open(String path, File file) {
+        int bytes = file.content.length;
         opened.add(path);
         file.whenOpened.run();
-        return new ByteArrayInputStream(file.content);
+        return new ByteArrayInputStream(file.content, 0, bytes);
     }
 
     @Override

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
-import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.operation.create.ImmutableTables.File;
@@ -42,7 +41,7 @@ class SkippedFilesTest {
     private File a;
 
     @BeforeEach
-    void addFiles(@TempDir Path directory) {
+    void addFiles(@TempDir Path directory) throws IOException {
         spool = directory;
         node = new SkippingNode(tables, directory);
         a = tables.add("a", 5_000);
@@ -120,7 +119,6 @@ class SkippedFilesTest {
     void aFileWithAnyOtherPartOfItsIdentityIsRead() throws Exception {
         node.backUp();
         List<Consumer<File>> changes = List.of(
-                file -> file.device++,
                 file -> file.inode += 100,
                 file -> file.modified++,
                 file -> file.content = new byte[file.content.length + 1]);
@@ -130,6 +128,26 @@ class SkippedFilesTest {
             assertThat(node.backUp()).containsExactly("a");
         }
         assertThat(node.records()).isEmpty();
+    }
+
+    @Test
+    void aFileOnAnotherDeviceIsSkippedOnlyUnderItsOldPath() throws Exception {
+        node.backUp();
+        forAllFiles(file -> file.device++);
+        tables.files("t", 0).put("z", tables.files("t", 0).remove("a"));
+        a.rot();
+        assertThat(node.backUp()).containsExactly("z");
+        assertThat(node.records()).isEmpty();
+
+        tables.files("t", 0).put("y", tables.files("t", 0).remove("b"));
+        assertThat(node.backUp()).isEmpty();
+    }
+
+    @Test
+    void aKnownFileIsReadWhileItIsNotAtRest() throws Exception {
+        node.backUp();
+        a.isAtRest = false;
+        assertThat(node.backUp()).containsExactly("a");
     }
 
     @Test
@@ -165,7 +183,7 @@ class SkippedFilesTest {
     void aBaseThatAnotherProcessHasWrittenLendsNoLines() throws Exception {
         node.backUp();
         var own = node.known;
-        node.restart();
+        node.restartWithoutCache();
         tables.add("0-new", 9_000); // Moves the lines.
         node.backUp();
         node.known = own;
@@ -226,15 +244,7 @@ class SkippedFilesTest {
         node.backUp();
         for (int i = 0; i < 5; i++) {
             tables.add("0-new-" + i, 3_000);
-            RecordingControl cancelsAtCommit = new RecordingControl() {
-                @Override
-                public synchronized void phase(String name, long bytes, int shards) {
-                    if (name.equals("committing")) {
-                        throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
-                    }
-                }
-            };
-            assertThatThrownBy(node.next(cancelsAtCommit)::run).isInstanceOf(JobStoppedException.class);
+            node.abortAtCommit();
         }
         assertThat(node.backUp()).hasSize(5).doesNotContain("a", "b");
         assertThat(node.backUp()).isEmpty();
@@ -301,7 +311,7 @@ class SkippedFilesTest {
                 .containsExactly(
                         "The backup reads every file of table t, shard 0, since the series has no earlier backup of it."
                                 + " Further shards with this reason are not named.");
-        node.restart();
+        node.restartWithoutCache();
         requireReason(FullReadReason.UNKNOWN_BASE);
         forAllFiles(file -> file.modified++);
         requireReason(FullReadReason.UNKNOWN_FILES);
@@ -335,7 +345,7 @@ class SkippedFilesTest {
         SkippingNode reading = new SkippingNode(tables, spool);
         for (int backup = 0; backup < 2; backup++) {
             tables.add("0-new-" + backup, 600);
-            reading.restart();
+            reading.restartWithoutCache();
             assertThat(reading.backUp().size() - node.backUp().size()).isGreaterThanOrEqualTo(140 * backup);
         }
         byte[] tar = node.tar(node.shards().get(0));
@@ -371,7 +381,10 @@ class SkippedFilesTest {
             for (int i = 0; i < 4; i++) {
                 changeAnyFile(pieceBytes);
             }
-            reading.restart();
+            reading.restartWithoutCache();
+            if (tables.random.nextBoolean()) {
+                node.restart();
+            }
             skipped += reading.backUp().size() - node.backUp().size();
             ManifestShard one = node.shards().get(0);
             ManifestShard other = reading.shards().get(0);

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.outrigger.backup.ManualTicker;
@@ -10,6 +11,7 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
@@ -22,6 +24,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.node.cluster.AlreadyWrittenShards;
 import dev.outrigger.backup.internal.node.cluster.AssignedShardBackup;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
@@ -43,6 +46,7 @@ import dev.outrigger.task.TaskResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,12 +73,21 @@ final class SkippingNode {
     MemoryStore.Hook hook = new MemoryStore.Hook() {};
 
     Location location = TestRepository.MEMORY;
-    KnownFiles known = new KnownFiles();
+    KnownFiles known;
+    Optional<Schedule> schedule = Optional.empty();
+    ManifestSigner signer = ManifestSigner.NONE;
+
+    /** The directory of the cache in the next process. */
+    Path cache;
+
     BasePieceMemoryLimit reuseLimit = new BasePieceMemoryLimit();
     Throttle throttle = Throttle.NONE;
     int seriesLength = 1_000;
     int pieceBytes = PIECE_BYTES;
     int parallelShards;
+
+    /** Whether the backups are full ones without a rule, which do not end the series. */
+    boolean isFull;
 
     /** Whether the shards are written as by a member of a cluster. */
     boolean isMember;
@@ -89,13 +102,19 @@ final class SkippingNode {
     private final Random names = new Random(1);
     private int backups;
 
-    SkippingNode(ImmutableTables tables, Path spool) {
+    SkippingNode(ImmutableTables tables, Path spool) throws IOException {
         this.tables = tables;
         this.spool = spool;
+        restartWithoutCache();
     }
 
     void restart() {
-        known = new KnownFiles();
+        known = new KnownFiles(Optional.of(cache), any -> schedule);
+    }
+
+    void restartWithoutCache() throws IOException {
+        cache = Files.createTempDirectory(spool, "cache");
+        restart();
     }
 
     BackupRepository repository() {
@@ -103,7 +122,7 @@ final class SkippingNode {
     }
 
     private BackupRepository repository(MemoryStore client) {
-        return new BackupRepository(location, client, ManifestSigner.NONE, EncryptionKeys.NONE);
+        return new BackupRepository(location, client, signer, EncryptionKeys.NONE);
     }
 
     /** Completes the next backup, checks that it has what the disk has, and returns the paths that it has read. */
@@ -134,7 +153,7 @@ final class SkippingNode {
                 List.of(only).stream().map(TableName::new).toList(),
                 "token-" + backups,
                 Instant.EPOCH.plusSeconds(backups),
-                Optional.of(TestLocation.RULE),
+                isFull ? Optional.empty() : Optional.of(TestLocation.RULE),
                 BackupRequest.Requester.OPERATOR);
         TableWriter writer =
                 isMember ? ClusterTableBackup.writer(new Member(context, repository)) : new LocalTableWriter();
@@ -146,6 +165,19 @@ final class SkippingNode {
                 new StoreCapabilities(true, true),
                 "job-" + backups,
                 isMember ? coordinator : control);
+    }
+
+    /** Begins the next backup, and cancels it just before its commit. */
+    void abortAtCommit() {
+        RecordingControl cancels = new RecordingControl() {
+            @Override
+            public synchronized void phase(String name, long bytes, int shards) {
+                if (name.equals("committing")) {
+                    throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
+                }
+            }
+        };
+        assertThatThrownBy(next(cancels)::run).isInstanceOf(JobStoppedException.class);
     }
 
     BackupContext context() {

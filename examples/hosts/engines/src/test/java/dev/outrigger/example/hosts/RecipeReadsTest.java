@@ -36,11 +36,12 @@ class RecipeReadsTest {
         return Stream.of(
                 new RocksDbEngine(WRITE_BUFFER_BYTES, false),
                 new RocksDbEngine(WRITE_BUFFER_BYTES, true),
-                new LuceneEngine());
+                new LuceneEngine(),
+                new SegmentLogEngine());
     }
 
     static Stream<Engine> otherEngines() {
-        return Stream.of(new SqliteEngine("WAL"), new DerbyEngine(), new H2Engine(), new SegmentLogEngine());
+        return Stream.of(new SqliteEngine("WAL"), new DerbyEngine(), new H2Engine());
     }
 
     @ParameterizedTest

@@ -98,6 +98,7 @@ final class Recipes {
     static DirectoryTablesBuilder segmentLog(DirectoryTablesBuilder tables, Lock lock) {
         return tables.writeLock(table -> lock)
                 .appendOnly(file -> file.endsWith(".log"))
+                .immutable(file -> file.endsWith(".log"))
                 .changedInPlace(file -> file.endsWith("index"));
     }
 }

@@ -1,5 +1,7 @@
 package dev.outrigger.example.hosts;
 
+import java.util.List;
+import java.util.ArrayList;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -14,7 +16,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Like the log of Kafka: segments that are written at a position rather than opened for appending, and an index that is mapped. */
+/** Like the log of Kafka: segments that stay open, and are written at a position rather than opened for appending, and an index that is mapped. */
 final class SegmentLogEngine implements Engine {
 
     private static final int SEGMENT_RECORDS = 4_000;
@@ -33,17 +35,18 @@ final class SegmentLogEngine implements Engine {
         FileChannel lockFile = FileChannel.open(directory.resolve(".lock"), CREATE, WRITE);
         lockFile.lock();
         return new Table() {
+            private final List<FileChannel> segments = new ArrayList<>();
             private FileChannel segment = openSegment(index.getLong(0));
 
             private FileChannel openSegment(long id) throws IOException {
-                return FileChannel.open(segmentOf(directory, id), CREATE, READ, WRITE);
+                segments.add(FileChannel.open(segmentOf(directory, id), CREATE, READ, WRITE));
+                return segments.get(segments.size() - 1);
             }
 
             @Override
             public void write(long firstId, int count, Runnable beforeCommit) throws IOException {
                 for (long id = firstId; id < firstId + count; id++) {
                     if (id % SEGMENT_RECORDS == 0) {
-                        segment.close();
                         segment = openSegment(id);
                     }
                     for (ByteBuffer value = ByteBuffer.wrap(Engine.value(id)); value.hasRemaining(); ) {
@@ -56,7 +59,9 @@ final class SegmentLogEngine implements Engine {
 
             @Override
             public void close() throws IOException {
-                segment.close();
+                for (FileChannel open : segments) {
+                    open.close();
+                }
                 lockFile.close();
             }
         };
