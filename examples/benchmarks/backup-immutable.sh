@@ -1,7 +1,7 @@
-# The parts "files" and "files-bucket" of "backup.sh --incremental", which reads this file: later backups of immutable files beside restic,
+# The parts "files", "log" and "files-bucket" of "backup.sh --incremental", which reads this file: later backups of immutable files beside restic,
 # and in the bucket also of 1,024 small shards and of 256 directories. README.md describes the method.
 #
-#   PARTS="files files-bucket" MEBIBYTES=1024 TURNS=9 DELAY_MS=20 examples/benchmarks/backup.sh --incremental
+#   PARTS="files log files-bucket" MEBIBYTES=1024 TURNS=9 RESTARTS=3 DELAY_MS=20 examples/benchmarks/backup.sh --incremental
 #   PARTS=files-bucket CASES="files shards directories" EARLIER=../0.5.0 EARLIER_TURNS=3 examples/benchmarks/backup.sh --incremental
 #
 # EARLIER is a built checkout of an earlier release. Each case then runs with its library too.
@@ -15,9 +15,10 @@ cases=${CASES:-files shards directories}
 require_cases() {
     local name
     for name in $cases; do
-        [[ $name =~ ^(files|shards|directories)$ ]] || fail "CASES: $name (expected: files, shards or directories)"
+        [[ $name =~ ^(files|log|shards|directories)$ ]] || fail "CASES: $name (expected: files, log, shards or directories)"
     done
     [[ -z $earlier_jar || -f $earlier_jar ]] || fail "EARLIER: $EARLIER (expected: a checkout after 'mvn -DskipTests package')"
+    ((${TURNS:-9} + ${RESTARTS:-3} < 100)) || fail "TURNS and RESTARTS: ${TURNS:-9} and ${RESTARTS:-3} (expected: at most 99 together)"
     ((${EARLIER_TURNS:-1} >= 1 && ${EARLIER_TURNS:-1} < 100)) || fail "EARLIER_TURNS: $EARLIER_TURNS (expected: 1 to 99)"
 }
 
@@ -59,11 +60,15 @@ judge_files() {
             row("restic, first backup", "restic-first")
             row("later backup", "later")
             row("restic, later backup", "restic-later")
+            if (count["restarted"]) row("first after a restart", "restarted")
             if (count["earlier-later"]) row("earlier release, later", "earlier-later")
-            ratio("bytes read by a later backup : the data", median("later", READ) / bytes, bucket ? 0 : 0.06)
-            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), workload == "files")
+            ratio("bytes read by a later backup : the data", median("later", READ) / bytes, bucket || workload != "files" ? 0 : 0.06)
+            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), workload == "files" || (workload == "log" && !bucket))
+            if (count["restarted"]) {
+                ratio("time, first after a restart : restic", median("restarted", TIME) / median("restic-later", TIME), workload == "log" && bucket ? 0 : 3)
+            }
             if (count["earlier-later"]) {
-                ratio("time, later : earlier release", median("later", TIME) / median("earlier-later", TIME), workload == "files" ? 0 : 0.25)
+                ratio("time, later : earlier release", median("later", TIME) / median("earlier-later", TIME), workload ~ /files|log/ ? 0 : 0.25)
             }
             if (bucket) print "  the first backups ran without the delay"
             print missed + 0 >verdict
@@ -78,7 +83,7 @@ without_delay() {
     if [[ -n $location ]]; then set_delay "$delay_ms"; fi
 }
 
-# Makes a first backup and $2 later ones, whose lines begin with $1. One process makes them all, since it remembers the files.
+# Makes a first backup and $2 later ones, whose lines begin with $1. One process makes them all.
 files_series() {
     local turn
     if [[ -n $location ]]; then remove_prefix node; fi
@@ -88,6 +93,17 @@ files_series() {
     for ((turn = 1; turn <= $2; turn++)); do
         change "$turn"
         files_turn "${1}later" "$turn"
+    done
+}
+
+# Kills the node before each further backup.
+restarted_series() {
+    local turn
+    for ((turn = turns + 1; turn <= turns + restarts; turn++)); do
+        end_node
+        change "$turn"
+        start_changing
+        files_turn restarted "$turn"
     done
 }
 
@@ -108,12 +124,13 @@ restore_directories() {
 }
 
 restore_last() {
-    if [[ $workload == directories ]]; then restore_directories "turn-$turns"; else node_restore restore "turn-$turns" >/dev/null; fi
+    local last=turn-$((turns + restarts))
+    if [[ $workload == directories ]]; then restore_directories "$last"; else node_restore restore "$last" >/dev/null; fi
 }
 
-# Measures the workload $1 with $2 shards of $3 bytes and by default $4 turns, in a directory, or in the bucket if that is the location.
+# Measures the workload $1 with $2 shards of $3 bytes and by default $4 turns and $5 restarts, in a directory, or in the bucket if that is the location.
 measure_case() {
-    local workload=$1 turns=${TURNS:-$4} restic='' began=$SECONDS restic_cache=(--cache-dir "$work/restic-cache")
+    local workload=$1 turns=${TURNS:-$4} restarts=$(($5 ? ${RESTARTS:-$5} : 0)) restic='' began=$SECONDS restic_cache=(--cache-dir "$work/restic-cache")
     # A snapshot with hard links changes the ctime.
     if [[ $1 == directories ]]; then local restic_backup_options=(--ignore-ctime --exclude '*.outrigger*'); fi
     describe_load "$2" "$3" "$2"
@@ -124,6 +141,7 @@ measure_case() {
     {
         if [[ -n $earlier_jar ]]; then earlier_series; fi
         files_series '' "$turns"
+        restarted_series
     } >"$work/turns"
     judge_files
     echo "  this took $((SECONDS - began)) s"
@@ -134,7 +152,9 @@ measure_case() {
     end_node TERM # A profiler writes its file when the JVM exits.
 }
 
-measure_files() { measure_case files 4 $(($1 / 4)) 9; }
+measure_files() { measure_case files 4 $(($1 / 4)) 9 3; }
+
+measure_log() { measure_case log 4 $(($1 / 4)) 9 3; }
 
 measure_cases() {
     local name used='' directories=256
@@ -147,9 +167,9 @@ measure_cases() {
         fi
         used=yes
         case $name in
-            files) measure_files "$1" ;;
-            shards) measure_case shards $((4 * directories)) 65536 3 ;;
-            directories) measure_case directories "$directories" 65536 3 ;;
+            files | log) "measure_$name" "$1" ;;
+            shards) measure_case shards $((4 * directories)) 65536 3 0 ;;
+            directories) measure_case directories "$directories" 65536 3 0 ;;
         esac
     done
 }

@@ -46,10 +46,12 @@ change() {
 
 # Waits until the immutable files are two seconds old, as they are in a nightly backup. The node would read a younger file again next time.
 await_age() {
-    while [[ -n $(find -H "$work/data" -name '*.sst' -newermt '2.1 seconds ago' -print -quit 2>/dev/null) ]]; do sleep 0.1; done
+    while [[ -n $(find -H "$work/data" \( -name '*.sst' -o -name '0*.log' \) -newermt '2.1 seconds ago' -print -quit 2>/dev/null) ]]; do sleep 0.1; done
 }
 
 remove_workload() { rm -rf "$work"/{data,kv,backups,restored,ops,restic,restic-cache}; }
+
+start_changing() { if [[ $workload == directories ]]; then start_node directories; else start_node changing; fi; }
 
 # Starts a node that has the data of turn 0, and has done nothing yet.
 start_workload() {
@@ -69,7 +71,7 @@ start_workload() {
         ln -s "$work/kv/rocksdb" "$work/data"
     else
         change 0
-        if [[ $workload == directories ]]; then start_node directories; else start_node changing; fi
+        start_changing
     fi
     if [[ -n $restic ]]; then in_restic init; fi
 }
@@ -265,12 +267,12 @@ measure_workloads() {
 # Measures each part with $1 bytes.
 incremental() {
     local part parts recipient keys=()
-    read -ra parts <<<"${PARTS:-workloads files files-bucket directory bucket}"
+    read -ra parts <<<"${PARTS:-workloads files log files-bucket directory bucket}"
     for part in "${parts[@]}"; do
-        [[ $part =~ ^(workloads|files|files-bucket|directory|bucket)$ ]] ||
-            fail "PARTS: $part (expected: workloads, files, files-bucket, directory or bucket)"
+        [[ $part =~ ^(workloads|files|log|files-bucket|directory|bucket)$ ]] ||
+            fail "PARTS: $part (expected: workloads, files, log, files-bucket, directory or bucket)"
         if [[ $part == *bucket ]]; then require_bucket; fi
-        if [[ $part == files ]]; then command -v restic >/dev/null || fail "restic: missing (expected: in the PATH, or PARTS without files)"; fi
+        if [[ $part == files || $part == log ]]; then command -v restic >/dev/null || fail "restic: missing (expected: in the PATH, or PARTS without files and log)"; fi
     done
     require_cases
     (($1 >= 16 * mib)) || fail "MEBIBYTES: $(($1 / mib)) (expected: >= 16)"

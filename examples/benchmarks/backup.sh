@@ -398,7 +398,7 @@ case $mode in
         shards=2
         large $((64 * 1024))
         encrypted $((64 * 1024))
-        SHARDS=4 TURNS=1 PAIRS=1 ROUNDS=1 WARM_UPS=0 incremental $((16 * mib))
+        SHARDS=4 TURNS=1 RESTARTS=1 PAIRS=1 ROUNDS=1 WARM_UPS=0 incremental $((16 * mib))
         small 40
         huge $((256 * 1024))
         probes 1 $((64 * 1024))

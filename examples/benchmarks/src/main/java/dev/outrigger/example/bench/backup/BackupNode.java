@@ -17,6 +17,7 @@ import java.lang.management.MemoryType;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A node with a sidecar and its tables, to measure backup and restore. Runs until it is killed. */
@@ -50,7 +51,11 @@ public final class BackupNode {
             builder.s3(S3Settings.builder().endpoint(URI.create(endpoint)).build());
         }
         if (List.of("changing", "directories").contains(words.get(1))) {
-            builder.policy(BackupPolicy.at(location).keepLast(2 * SERIES_LENGTH).incremental(SERIES_LENGTH));
+            // The schedule sets how much a backup reads again. Its first run comes after the measurement.
+            builder.policy(BackupPolicy.at(location)
+                    .backupEvery(Duration.ofHours(1), Duration.ZERO)
+                    .keepLast(2 * SERIES_LENGTH)
+                    .incremental(SERIES_LENGTH));
         }
         if (words.size() > 6) {
             builder.signingKey("the key of a benchmark".getBytes(US_ASCII))

@@ -61,12 +61,13 @@ public final class ChangingFiles {
         }
     }
 
-    /** Returns the files that a shard has now. Those of the workload {@code files} are immutable. */
+    /** Returns the files that a shard has now. Those of the workloads {@code files} and {@code log} are immutable once complete. */
     static List<ShardFile> shardFiles(Path root, int shard) throws IOException {
         List<ShardFile> files = new ArrayList<>();
         for (Path file : list(root.resolve(Integer.toString(shard)))) {
             String name = String.valueOf(file.getFileName());
-            files.add(name.endsWith(".sst") ? ShardFile.immutable(name, file) : ShardFile.of(name, file));
+            boolean isImmutable = name.endsWith(".sst") || name.endsWith(".log");
+            files.add(isImmutable ? ShardFile.immutable(name, file) : ShardFile.of(name, file));
         }
         return files;
     }
