@@ -46,7 +46,9 @@ change() {
 
 # Waits until the immutable files are two seconds old, as they are in a nightly backup. The node would read a younger file again next time.
 await_age() {
-    while [[ -n $(find -H "$work/data" \( -name '*.sst' -o -name '0*.log' \) -newermt '2.1 seconds ago' -print -quit 2>/dev/null) ]]; do sleep 0.1; done
+    local suffix=sst
+    if [[ ${workload:-} == log ]]; then suffix=log; fi
+    while [[ -n $(find -H "$work/data" -name "*.$suffix" -newermt '2.1 seconds ago' -print -quit 2>/dev/null) ]]; do sleep 0.1; done
 }
 
 remove_workload() { rm -rf "$work"/{data,kv,backups,restored,ops,restic,restic-cache}; }
