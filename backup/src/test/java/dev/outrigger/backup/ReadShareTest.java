@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.Throttle;
+import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,7 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How much of a log a backup reads. The log has 60 segments, and keeps all of them open for writing, as Kafka does. */
 @Tag("slow")
@@ -132,27 +136,39 @@ class ReadShareTest {
         }
     }
 
-    @Test
-    void aTruncationDuringTheBackupRepeatsTheSnapshot() throws Exception {
-        append(3 * SEGMENT_BYTES);
-        AtomicReference<FileChannel> last = new AtomicReference<>(segments.get(2));
+    /** The snapshot has no checksum of the ends of a closed segment, so only the known checksum shows the truncation. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSegmentThatIsTruncatedAndGrowsAgainDuringTheBackupIsCopied(boolean isClosed) throws Exception {
+        append(SEGMENT_BYTES);
+        AtomicInteger truncations = new AtomicInteger();
         Throttle truncates = bytes -> {
-            FileChannel segment = last.getAndSet(null);
-            try {
-                if (segment != null) {
-                    segment.truncate(SEGMENT_BYTES / 2).write(ByteBuffer.allocate(SEGMENT_BYTES), SEGMENT_BYTES / 2);
-                }
-            } catch (IOException e) {
-                throw new AssertionError(e);
+            if (truncations.getAndDecrement() > 0) {
+                rewriteTheEnd(segment(0));
             }
             return Duration.ZERO;
         };
+        if (isClosed) {
+            closeSegments();
+        }
         try (DirectoryNode node = start(home, policy -> policy, truncates)) {
-            assertThat(backUp(node, "b1").optionalStrings("warnings").orElseThrow())
+            backUp(node, "b1");
+            truncations.set(1);
+            assertThat(node.backUp("full", "").optionalStrings("warnings").orElseThrow())
                     .singleElement()
                     .asString()
-                    .contains("2.log");
-            assertRestoresTheLog(node, "b1");
+                    .contains("0.log");
+            assertThat(FileTree.list(home.resolve("backups")))
+                    .noneMatch(file -> file.toString().contains("~changed~"));
+            assertRestoresTheLog(node, "full");
+        }
+    }
+
+    private static void rewriteTheEnd(Path segment) {
+        try (FileChannel channel = FileChannel.open(segment, WRITE)) {
+            channel.truncate(SEGMENT_BYTES - 100).write(ByteBuffer.allocate(200), SEGMENT_BYTES - 100);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

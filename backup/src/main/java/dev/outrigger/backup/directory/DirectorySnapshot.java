@@ -93,7 +93,7 @@ record DirectorySnapshot(
     private void noteChangedFiles() {
         for (ShardFile file : files) {
             if (file.opener() instanceof ImmutableLink link && link.isChanged()) {
-                table.staleFiles.add(link.file());
+                link.markChanged();
             }
         }
     }

@@ -58,6 +58,11 @@ record ImmutableLink(LiveTable table, LiveFile file, Path directory, int number,
         return idleCheck.isAtRest(identity, table.clockOffset(), table.isAppendOnly(file));
     }
 
+    @Override
+    public void markChanged() {
+        table.staleFiles.add(file);
+    }
+
     /** Tells whether length or time show a change since the snapshot. Opens no file. */
     boolean isChanged() {
         try {

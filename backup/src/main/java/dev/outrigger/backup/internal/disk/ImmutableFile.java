@@ -22,4 +22,7 @@ public interface ImmutableFile {
      * for writing. An append-only file may be open. Returns false on any doubt. Ask before you read the file.
      */
     boolean isAtRest(FileIdentity identity, IdleFileCheck idleCheck);
+
+    /** Called if the host has changed the file while it was read, so that the next snapshot can copy it. */
+    default void markChanged() {}
 }

@@ -31,6 +31,12 @@ final class KnownFile {
     /** Whether it must be read before it is skipped again, whichever backup is the base. */
     boolean isInDoubt;
 
+    /** Whether the file had other content before. It keeps this mark for as long as it exists. */
+    boolean hasChanged;
+
+    /** Whether it has changed, and was not read since the node started. The operator may have reverted the volume, so a difference is no finding. */
+    boolean mayBeRepaired;
+
     /** The last backup that has read or skipped this content. It may have failed. */
     BackupId storedIn;
 

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.context.knownfiles;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import dev.outrigger.backup.internal.format.manifest.Sha256;
@@ -15,6 +16,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,7 +138,8 @@ final class KnownFilesCache {
     }
 
     private List<Place> places() {
-        return root.map(KnownFilesCache::list).orElse(List.of()).stream()
+        // The operator may have linked the whole cache to another disk.
+        return root.map(all -> list(all.resolve("."))).orElse(List.of()).stream()
                 .map(directory -> new Place(String.valueOf(directory.getFileName())))
                 .toList();
     }
@@ -153,10 +156,11 @@ final class KnownFilesCache {
         return directory(place, shard.table).map(shards -> shards.resolve(Integer.toString(shard.id)));
     }
 
+    /** Follows no link, since {@link #read} removes what it cannot use. */
     private static List<Path> list(Path directory) {
         try {
-            return Files.isDirectory(directory) ? FileTree.list(directory) : List.of();
-        } catch (IOException e) {
+            return Files.isDirectory(directory, NOFOLLOW_LINKS) ? FileTree.list(directory) : List.of();
+        } catch (IOException | UncheckedIOException e) {
             LOG.warn("The cache directory {} cannot be listed, so a backup reads all files once", directory, e);
             return List.of();
         }

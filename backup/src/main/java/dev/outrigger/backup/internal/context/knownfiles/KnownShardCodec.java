@@ -138,6 +138,7 @@ final class KnownShardCodec {
             out.writeInt(file.pathHash);
             out.writeInt(file.readIn);
             out.writeBoolean(file.isInDoubt);
+            out.writeBoolean(file.hasChanged);
         }
 
         private void writeHead(WrittenList list) throws IOException {
@@ -188,6 +189,8 @@ final class KnownShardCodec {
             file.pathHash = in.readInt();
             file.readIn = in.readInt();
             file.isInDoubt = in.readBoolean();
+            file.hasChanged = in.readBoolean();
+            file.mayBeRepaired = file.hasChanged;
             files.add(file);
             shard.files.put(KnownShard.Key.of(identity), file);
         }

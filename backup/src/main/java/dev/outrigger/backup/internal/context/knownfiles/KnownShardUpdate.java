@@ -37,7 +37,7 @@ public final class KnownShardUpdate {
             this.file = file;
             this.device = device;
             this.firstLine = firstLine;
-            this.isDue = file.isDue || file.isInDoubt;
+            this.isDue = file.isDue || file.isInDoubt || file.mayBeRepaired;
         }
 
         /** Returns the CRC32C of the content. */
@@ -111,7 +111,7 @@ public final class KnownShardUpdate {
      * @param identity from before the file was read
      * @param wasAtRest whether every change during and after the read changes the identity
      * @param firstLine of the file in the new list, if the backup has one
-     * @return whether the file was known with other content
+     * @return whether a difference was added
      */
     public boolean read(FileIdentity identity, String path, int checksum, boolean wasAtRest, int firstLine) {
         synchronized (location) {
@@ -119,7 +119,8 @@ public final class KnownShardUpdate {
             Optional<KnownFile> known = known(identity, path);
             shard.files.remove(key);
             Optional<KnownFile> changed = known.filter(file -> file.checksum != checksum);
-            changed.ifPresent(file -> location.differences.add(finding(file), path));
+            Optional<KnownFile> reported = changed.filter(file -> !file.mayBeRepaired);
+            reported.ifPresent(file -> location.differences.add(finding(file), path));
             Optional<KnownFile> same = changed.isEmpty() ? known : Optional.empty();
             if (wasAtRest || same.isPresent()) {
                 // A new object is in no list, so the next backup reads a file that is not at rest now.
@@ -129,13 +130,16 @@ public final class KnownShardUpdate {
                 file.readIn = number;
                 file.isDue = false;
                 file.isInDoubt = false;
+                file.hasChanged = changed.isPresent()
+                        || same.filter(old -> old.hasChanged).isPresent();
+                file.mayBeRepaired = false;
                 stored(file, identity.device(), path);
                 shard.files.put(key, file);
                 if (wasAtRest) {
                     firstLines.put(file, firstLine);
                 }
             }
-            return changed.isPresent();
+            return reported.isPresent();
         }
     }
 

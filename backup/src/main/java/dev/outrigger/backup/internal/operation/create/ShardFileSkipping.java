@@ -160,6 +160,7 @@ final class ShardFileSkipping implements KnownFileSkipping {
             update.readUnidentified(file.path());
         } else if (!isSame && update.contradicts(read.identity(), file.path(), checksum)) {
             // The host has truncated it and appended again, so the backup would have a mix of both contents.
+            read.file().markChanged();
             throw new StaleSnapshotException(file.path());
         } else if (update.read(read.identity(), file.path(), checksum, read.wasAtRest() && isSame, read.firstLine())) {
             table.foundDifference();

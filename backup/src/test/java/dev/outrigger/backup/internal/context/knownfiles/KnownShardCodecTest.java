@@ -22,9 +22,9 @@ class KnownShardCodecTest {
     /** Version 1 of {@link #shard}. If the layout changes, raise the version. */
     private static final byte[] SAMPLE = Base64.getMimeDecoder().decode("""
             ABVvdXRyaWdnZXIga25vd24gZmlsZXMAAAABAAlvcmRlcnMvw7wAAAAJAAAAAgACYjIAAmIxAAAACgAAAAAAAAABAAAAAAAAAAEA
-            AAAAAAAAAgAAAAAAAAADAAAAAAAAAAQAAAAAAAAABQAAAAYAAAAAAAAAAQAAAAcAAAAIAQAAAAEAQGEzMzAzOTVjYzBhNTNhZDEy
-            MDc3MzY1NDZhZmZmNDczNTk0MDkzNzU2NGJiZjc1Y2UxZWRhZDQwNzgwZDkxMzkAAAABAAAACwAAAAEAQDBlYjNlMzZiZmIyNGRj
-            ZDliYjFkMWJlY2UxNTMxMjE2YjU5NTM5YThmZGUxN2VlODAyMjRhZjA2NTNjOTJhYTMAAAAAbPccXA==
+            AAAAAAAAAgAAAAAAAAADAAAAAAAAAAQAAAAAAAAABQAAAAYAAAAAAAAAAQAAAAcAAAAIAQEAAAABAEBhMzMwMzk1Y2MwYTUzYWQx
+            MjA3NzM2NTQ2YWZmZjQ3MzU5NDA5Mzc1NjRiYmY3NWNlMWVkYWQ0MDc4MGQ5MTM5AAAAAQAAAAsAAAABAEAwZWIzZTM2YmZiMjRk
+            Y2Q5YmIxZDFiZWNlMTUzMTIxNmI1OTUzOWE4ZmRlMTdlZTgwMjI0YWYwNjUzYzkyYWEzAAAAANAOMBw=
             """);
 
     private static KnownShard shard() {
@@ -36,6 +36,7 @@ class KnownShardCodecTest {
         file.pathHash = 7;
         file.readIn = 8;
         file.isInDoubt = true;
+        file.hasChanged = true;
         KnownShard shard = new KnownShard(new TableName("orders/ü"), 9);
         shard.files.put(KnownShard.Key.of(identity), file);
         shard.backups.continueAfter(second, 10);

@@ -14,6 +14,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,6 +156,39 @@ class KnownFilesAcrossRestartsTest {
         assertThat(node.backUp()).containsExactly("a", "b");
         assertThat(records()).isEmpty();
         assertThat(node.backUp()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRottenFileThatARevertedDataVolumeRepairsIsReadAndNotReported(boolean restartsBefore) throws Exception {
+        byte[] sound = a.content.clone();
+        a.rot();
+        node.isFull = true;
+        node.backUp();
+        node.isFull = false;
+        if (restartsBefore) {
+            node.restart();
+        }
+        node.backUp();
+        assertThat(records()).hasSize(1);
+        node.removeRecords();
+
+        a.content = sound;
+        node.restart();
+        assertThat(node.backUp()).containsExactly("a");
+        assertThat(node.backUp()).isEmpty();
+        assertThat(records()).isEmpty();
+    }
+
+    @Test
+    @NeedsUnix("symbolic links")
+    void aLinkInTheCacheCostsNoFileOutsideIt() throws Exception {
+        Path outside = Files.createFile(
+                Files.createDirectory(directory.resolve("outside")).resolve("file"));
+        Files.createSymbolicLink(cacheFile("t").getParent().resolveSibling("table-x"), outside.getParent());
+        node.restart();
+        assertThat(node.backUp()).isEmpty();
+        assertThat(outside).exists();
     }
 
     @Test

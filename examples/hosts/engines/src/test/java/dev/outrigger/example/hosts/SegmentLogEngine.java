@@ -1,7 +1,5 @@
 package dev.outrigger.example.hosts;
 
-import java.util.List;
-import java.util.ArrayList;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -15,6 +13,8 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Like the log of Kafka: segments that stay open, and are written at a position rather than opened for appending, and an index that is mapped. */
 final class SegmentLogEngine implements Engine {
