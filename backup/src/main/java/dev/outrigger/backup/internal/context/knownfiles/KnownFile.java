@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownFile {
 
-    final long bytes;
+    final KnownShard.Key key;
     final long endsHash;
 
     /** The CRC32C of the content. */
@@ -46,7 +46,7 @@ final class KnownFile {
 
     KnownFile(FileIdentity identity, int checksum, BackupId storedIn) {
         this.device = identity.device();
-        this.bytes = identity.bytes();
+        this.key = KnownShard.Key.of(identity);
         this.endsHash = identity.endsHash();
         this.checksum = checksum;
         this.storedIn = storedIn;

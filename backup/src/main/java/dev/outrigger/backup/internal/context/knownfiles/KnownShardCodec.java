@@ -95,8 +95,8 @@ final class KnownShardCodec {
             out.writeInt(shard.backups.count());
             writeBackup(shard.backups.last().orElse(null));
             out.writeInt(shard.files.size());
-            for (Map.Entry<KnownShard.Key, KnownFile> file : shard.files.entrySet()) {
-                writeFile(file.getKey(), file.getValue());
+            for (KnownFile file : shard.files.values()) {
+                writeFile(file);
             }
             out.writeInt(shard.lists.size());
             for (WrittenList list : shard.lists) {
@@ -126,11 +126,11 @@ final class KnownShardCodec {
             }
         }
 
-        private void writeFile(KnownShard.Key key, KnownFile file) throws IOException {
+        private void writeFile(KnownFile file) throws IOException {
             out.writeLong(file.device);
-            out.writeLong(key.inode());
-            out.writeLong(key.bytes());
-            out.writeLong(key.modifiedNanos());
+            out.writeLong(file.key.inode());
+            out.writeLong(file.key.bytes());
+            out.writeLong(file.key.modifiedNanos());
             out.writeLong(file.endsHash);
             out.writeInt(file.checksum);
             writeBackup(file.storedIn);
@@ -192,7 +192,7 @@ final class KnownShardCodec {
             file.hasChanged = in.readBoolean();
             file.mayBeRepaired = file.hasChanged;
             files.add(file);
-            shard.files.put(KnownShard.Key.of(identity), file);
+            shard.files.put(file.key, file);
         }
 
         private Map<KnownFile, Integer> readLines() throws IOException {

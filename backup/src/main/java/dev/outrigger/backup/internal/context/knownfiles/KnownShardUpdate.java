@@ -115,9 +115,8 @@ public final class KnownShardUpdate {
      */
     public boolean read(FileIdentity identity, String path, int checksum, boolean wasAtRest, int firstLine) {
         synchronized (location) {
-            KnownShard.Key key = KnownShard.Key.of(identity);
             Optional<KnownFile> known = known(identity, path);
-            shard.files.remove(key);
+            shard.files.remove(KnownShard.Key.of(identity));
             Optional<KnownFile> changed = known.filter(file -> file.checksum != checksum);
             Optional<KnownFile> reported = changed.filter(file -> !file.mayBeRepaired);
             reported.ifPresent(file -> location.differences.add(finding(file), path));
@@ -134,7 +133,7 @@ public final class KnownShardUpdate {
                         || same.filter(old -> old.hasChanged).isPresent();
                 file.mayBeRepaired = false;
                 stored(file, identity.device(), path);
-                shard.files.put(key, file);
+                shard.files.put(file.key, file);
                 if (wasAtRest) {
                     firstLines.put(file, firstLine);
                 }

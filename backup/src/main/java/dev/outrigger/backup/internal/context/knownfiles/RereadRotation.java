@@ -22,7 +22,12 @@ record RereadRotation(int backups) {
     static final Duration MIN_DURATION = Duration.ofDays(7);
 
     /** @param age 1 if the previous backup has read the file */
-    record Unread(KnownFile file, int age) {}
+    record Unread(KnownFile file, int age) {
+
+        long bytes() {
+            return file.key.bytes();
+        }
+    }
 
     /** Returns the rotation of a location. It counts backups and not days, so that neither a wrong clock nor a pause makes all files due at once. */
     static RereadRotation of(Optional<Schedule> schedule) {
@@ -33,17 +38,17 @@ record RereadRotation(int backups) {
     List<KnownFile> choose(List<Unread> files) {
         // By deadline and then by length, so that small files do not wait behind a huge one.
         List<Unread> sorted = files.stream()
-                .sorted(Comparator.comparingInt(this::backupsLeft).thenComparingLong(unread -> unread.file().bytes))
+                .sorted(Comparator.comparingInt(this::backupsLeft).thenComparingLong(Unread::bytes))
                 .toList();
         long share = 0;
         long bytes = 0;
         for (Unread unread : sorted) {
-            bytes += unread.file().bytes;
+            bytes += unread.bytes();
             share = Math.max(share, bytes / backupsLeft(unread));
         }
         List<KnownFile> chosen = new ArrayList<>();
         for (Unread unread : sorted) {
-            share -= unread.file().bytes;
+            share -= unread.bytes();
             if (share < 0) {
                 break;
             }
