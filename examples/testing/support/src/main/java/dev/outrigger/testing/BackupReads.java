@@ -98,11 +98,11 @@ public final class BackupReads {
                 .until(() -> System.currentTimeMillis() - lastWrite(data.toFile()) > AGE_MILLIS);
     }
 
-    /** Leaves out small files and write-ahead logs, to which even a health check writes. {@link File} tolerates a deletion meanwhile. */
+    /** Leaves out small files and the write-ahead logs of RocksDB, to which even a health check writes. {@link File} tolerates a deletion meanwhile. */
     private static long lastWrite(File file) {
         File[] children = file.listFiles();
         if (children == null) {
-            return file.length() < 1 << 20 || file.getName().endsWith(".log") ? 0 : file.lastModified();
+            return file.length() < 1 << 20 || file.getName().matches("\\d{6}\\.log") ? 0 : file.lastModified();
         }
         return Stream.of(children).mapToLong(BackupReads::lastWrite).max().orElse(0);
     }
