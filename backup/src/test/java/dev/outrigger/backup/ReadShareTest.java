@@ -1,6 +1,7 @@
 package dev.outrigger.backup;
 
 import static dev.outrigger.testing.Systems.fileUrl;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +14,10 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Seeds;
 import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -57,8 +61,11 @@ class ReadShareTest {
     /** Makes a backup, prints how much it has read, and waits to be killed. */
     public static void main(String[] arguments) throws IOException {
         DirectoryNode node = start(Path.of(arguments[0]), policy -> policy, Throttle.NONE);
-        System.out.println(READ + backUp(node, arguments[1]).longValue("read_bytes"));
-        System.in.readAllBytes();
+        String line = READ + backUp(node, arguments[1]).longValue("read_bytes") + "\n";
+        try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
+            out.write(line.getBytes(UTF_8));
+            System.in.readAllBytes();
+        }
     }
 
     private static DirectoryNode start(Path home, UnaryOperator<BackupPolicy> schedule, Throttle throttle)
@@ -102,7 +109,7 @@ class ReadShareTest {
                     .filter(any -> any.startsWith(READ))
                     .findFirst()
                     .orElseThrow();
-            return share(id, Long.parseLong(line.substring(READ.length())));
+            return share(Long.parseLong(line.substring(READ.length())));
         } finally {
             process.destroyForcibly().onExit().join();
         }
@@ -115,7 +122,7 @@ class ReadShareTest {
             backUp(node, "b0");
             for (int backup = 1; backup <= 10; backup++) {
                 append(BYTES / 100);
-                assertThat(share("b" + backup, backUp(node, "b" + backup).longValue("read_bytes")))
+                assertThat(share(backUp(node, "b" + backup).longValue("read_bytes")))
                         .isLessThanOrEqualTo(0.08);
             }
             assertRestoresTheLog(node, "b10");
@@ -184,8 +191,7 @@ class ReadShareTest {
         }
     }
 
-    private static double share(String id, long read) {
-        System.out.printf("%s has read %.1f %%%n", id, 100.0 * read / BYTES);
+    private static double share(long read) {
         return (double) read / BYTES;
     }
 

@@ -160,8 +160,8 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * backups or 7 days of the schedule, whichever is longer. Until then, backups have the old content.
      *
      * <p>This does not apply to a file that {@link #changedInPlace} names too. Name the segments of a log both here and
-     * with {@link #appendOnly}. Such a file may grow, and is skipped once it has stopped growing, even if the host keeps
-     * it open for writing.
+     * with {@link #appendOnly}. Such a file may grow, and is skipped once it has stopped growing, even if the host
+     * keeps it open for writing.
      *
      * @param isImmutable receives the path of a file within its table, with {@code /} as the separator
      */

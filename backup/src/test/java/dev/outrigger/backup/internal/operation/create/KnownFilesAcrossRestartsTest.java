@@ -131,7 +131,6 @@ class KnownFilesAcrossRestartsTest {
         }
         double bytes = lengths.values().stream().mapToInt(Integer::intValue).sum();
         double mean = read.stream().mapToInt(lengths::get).sum() / bytes / 168;
-        System.out.printf("mean share read: %.2f %%%n", 100 * mean);
         assertThat(read).containsAll(lengths.keySet());
         assertThat(mean).isLessThan(0.01);
     }
