@@ -8,6 +8,9 @@ import java.util.Locale;
  *
  * <p>The name also says who applies a setting. {@code BackupsBuilder} applies those that begin with {@code BACKUP_} or {@code S3_}, and
  * {@link #ALLOW_UNCONDITIONAL_STORE}. {@code OpsSidecarBuilder} applies all others.
+ *
+ * <p>A new setting needs only its constant here, since its key, its variable and the option of the agent follow from
+ * the name. The method {@code settings} of its builder passes the value to a setter, which checks the range.
  */
 public enum Setting {
     /** The main address to listen on. */

@@ -11,11 +11,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The names that a source of settings accepts: those of the library, and the host's own. A key is a name as maps and files have it. Immutable. */
 final class SettingNames {
 
     private static final Pattern OWN_NAME = Pattern.compile("[a-z0-9*][a-z0-9*-]*");
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("[_.]|(?<=[a-z]|[a-z]\\d)(?=[A-Z])");
 
     private final List<String> keys = new ArrayList<>();
     private final List<Pattern> ownKeys = new ArrayList<>();
@@ -44,12 +46,15 @@ final class SettingNames {
         return new SettingNames(ownNames, true);
     }
 
-    /** Returns the key of a name, if the name is known and spelled as this source spells it. */
+    /**
+     * Returns the key of a name, if the name is known. A variable has only one spelling, because the backup tool and scripts look it up by its
+     * name. Any other name may be spelled freely. It is first tried with its prefix, since a name of the host may begin with that word.
+     */
     Optional<String> keyOf(String name) {
-        String key = variables ? normalized(name) : name;
-        return spelled(key).equals(name) && ((keys.contains(key) && !key.contains("*")) || isOfHost(key))
-                ? Optional.of(key)
-                : Optional.empty();
+        return Stream.of(hyphenated(name), normalized(name))
+                .filter(key -> (keys.contains(key) && !key.contains("*")) || isOfHost(key))
+                .filter(key -> !variables || spelled(key).equals(name))
+                .findFirst();
     }
 
     boolean isOfHost(String key) {
@@ -116,7 +121,12 @@ final class SettingNames {
     }
 
     private static String normalized(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[_.]", "-").replaceFirst("^outrigger-", "");
+        return hyphenated(name).replaceFirst("^outrigger-", "");
+    }
+
+    /** Returns a name in lower case, with hyphens between its words. */
+    private static String hyphenated(String name) {
+        return WORD_BOUNDARY.matcher(name).replaceAll("-").toLowerCase(Locale.ROOT);
     }
 
     private String spelled(String key) {

@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Values of {@linkplain Setting settings} from a map, a file or the environment. Nothing is read unless the host asks for it. Immutable.
  *
- * <p>Spaces and a pair of quotes around a value are ignored. An unknown name causes an {@link IllegalArgumentException}
- * that names the setting that was probably meant, or else the related ones.
+ * <p>In a map or a file, {@code drain-seconds}, {@code Drain_Seconds}, {@code drainSeconds}, {@code outrigger.drain.seconds} and
+ * {@code OUTRIGGER_DRAIN_SECONDS} are the same name. A variable has only the last spelling. An unknown name causes an
+ * {@link IllegalArgumentException} that names the setting that was probably meant, or else the related ones.
+ *
+ * <p>Spaces and a pair of quotes around a value are ignored.
  *
  * <p>A host can keep settings of its own in the same places. It passes their names, in lower case with hyphens. A {@code *} in such a name stands
  * for a part that the operator chooses, as in {@code table-*-size}. If the library has the same name, only the host gets the value.
@@ -66,7 +69,11 @@ public final class Settings {
             String key = known.keyOf(value.name)
                     .orElseThrow(() -> new IllegalArgumentException(value.place + "The setting '" + visible(value.name)
                             + "' is unknown. " + known.remedyFor(value.name)));
-            values.put(key, new Value(value.place, value.name, unquoted(value.text.strip())));
+            Value other = values.put(key, new Value(value.place, value.name, unquoted(value.text.strip())));
+            if (other != null) { // Unlike the lines of a file, the entries of a map have no order that could decide.
+                throw new IllegalArgumentException("The setting " + key + " is given twice, as '" + other.name
+                        + "' and as '" + value.name + "'. Remove one of them.");
+            }
             if (known.isOfHost(key)) {
                 ofHost.add(key);
             }
@@ -74,7 +81,11 @@ public final class Settings {
         return new Settings(values, ofHost);
     }
 
-    /** Returns settings from a map with names such as {@code token-file}. */
+    /**
+     * Returns settings from a map with names such as {@code token-file}.
+     *
+     * @throws IllegalArgumentException if a name is unknown, or the map has one setting in two spellings
+     */
     public static Settings of(Map<String, String> texts) {
         return of(texts, List.of());
     }
@@ -96,7 +107,8 @@ public final class Settings {
 
     /** Like {@link #fromFile(Path)}, and also accepts the host's own settings with these names. */
     public static Settings fromFile(Path file, Collection<String> ownNames) {
-        return from(SettingsFile.read(file), SettingNames.ofKeys(ownNames));
+        SettingNames known = SettingNames.ofKeys(ownNames);
+        return from(SettingsFile.read(file, known), known);
     }
 
     /**

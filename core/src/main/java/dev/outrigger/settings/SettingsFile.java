@@ -27,7 +27,7 @@ final class SettingsFile {
 
     /** The value begins with a drive, a server, or the working directory. */
     private static final Pattern WINDOWS_PATH =
-            Pattern.compile("(?i)\\s*[\\w-]+[\\s=:]+[\"']?((file:/*)?[a-z]:|\\.\\.?|\\\\\\\\[\\w.-]+)\\\\");
+            Pattern.compile("(?i)\\s*[\\w.-]+[\\s=:]+[\"']?((file:/*)?[a-z]:|\\.\\.?|\\\\\\\\[\\w.-]+)\\\\");
 
     /** A backslash that makes no sense as an escape in a path. Pairs of backslashes must be removed first. */
     private static final Pattern LOST_BACKSLASH = Pattern.compile("\\\\(?!u\\p{XDigit}{4})[\\p{L}\\d._$]");
@@ -40,9 +40,9 @@ final class SettingsFile {
 
     private SettingsFile() {}
 
-    private record Entry(int line, String source, Value value) {}
+    private record Entry(int line, String source, String key, Value value) {}
 
-    static Collection<Value> read(Path file) {
+    static Collection<Value> read(Path file, SettingNames known) {
         List<String> lines = lines(file);
         Map<String, Entry> entries = new LinkedHashMap<>();
         int next = 0;
@@ -59,12 +59,13 @@ final class SettingsFile {
             Properties parsed = parse(place, source);
             for (String name : parsed.stringPropertyNames()) {
                 Value value = new Value(place, name, parsed.getProperty(name));
-                Entry before = entries.put(name, new Entry(number, source, value));
+                String key = known.keyOf(name).orElse(name);
+                Entry before = entries.put(key, new Entry(number, source, key, value));
                 if (before != null) {
                     LOG.warn(
                             "{}: {} is in lines {} and {}. The last one counts. Remove the other.",
                             file,
-                            name,
+                            key,
                             before.line,
                             number);
                 }
@@ -115,8 +116,8 @@ final class SettingsFile {
         Matcher comment = COMMENT.matcher(value);
         boolean commented = comment.matches();
         boolean quoted = value.startsWith("\"") || value.startsWith("'");
-        String text = commented && (quoted || !name.endsWith("-file")) ? comment.group(1) : value;
-        if (name.equals(Setting.BACKUP_ROOTS.key())
+        String text = commented && (quoted || !entry.key.endsWith("-file")) ? comment.group(1) : value;
+        if (entry.key.equals(Setting.BACKUP_ROOTS.key())
                 && ((commented && !quoted) || HASH_OUTSIDE_QUOTES.matcher(text).find())) {
             throw new UnusableFileException(place
                     + "The # may begin a comment or belong to the path. Put the value in quotes, or remove"

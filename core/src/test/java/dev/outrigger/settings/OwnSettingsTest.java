@@ -35,10 +35,23 @@ class OwnSettingsTest {
 
     @Test
     void aMistypedNameGivesTheSimilarOneOfTheHost() {
-        assertThatThrownBy(() -> Settings.of(Map.of("table.Users.size", "1"), OWN))
-                .hasMessageEndingWith("Did you mean table-users-size?");
+        assertThatThrownBy(() -> Settings.fromEnvironment(Map.of("OUTRIGGER_TABLE_users_SIZE", "1"), OWN))
+                .hasMessageEndingWith("Did you mean OUTRIGGER_TABLE_USERS_SIZE?");
         assertThatThrownBy(() -> Settings.of(Map.of("table-a-sise", "1"), OWN))
                 .hasMessageEndingWith("Did you mean table-a-size?");
+    }
+
+    @Test
+    void aNameOfTheHostKeepsItsMeaningInEachSpelling() {
+        List<String> own = List.of("outrigger-port", "address", "table-*-size");
+
+        Settings settings = Settings.of(Map.of("OUTRIGGER_PORT", "a", "ADDRESS", "b", "Table_Users_Size", "c"), own);
+
+        assertThat(settings.names()).containsExactly("address", "outrigger-port", "table-users-size");
+        assertThat(settings.value(Setting.PORT)).isEmpty();
+        assertThat(settings.value(Setting.ADDRESS)).isEmpty();
+        assertThat(Settings.fromEnvironment(Map.of("OUTRIGGER_PORT", "1"), own).value(Setting.PORT))
+                .hasValue("1");
     }
 
     @Test

@@ -58,9 +58,8 @@ class SettingsTest {
     @ParameterizedTest
     @CsvSource({
         "prot, port",
-        "Port, port",
+        "Prot, port",
         "allowed-adresses, allowed-addresses",
-        "token_file, token-file",
         "tokenfile, token-file",
         "bakup-at, backup-at",
         "backup-keep-dayly, backup-keep-daily"

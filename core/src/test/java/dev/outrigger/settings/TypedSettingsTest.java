@@ -218,7 +218,44 @@ class TypedSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PORT, port", "OUTRIGGER_PORT, port", "outrigger.port, port", "OUTRIGGER_KEY_FILE, key-file"})
+    @CsvSource({
+        "PORT, PORT",
+        "Drain_Seconds, DRAIN_SECONDS",
+        "drainSeconds, DRAIN_SECONDS",
+        "s3Region, S3_REGION",
+        "S3_REGION, S3_REGION",
+        "outrigger.port, PORT",
+        "OUTRIGGER_KEY_FILE, KEY_FILE"
+    })
+    void aNameMeansWhatItPlainlySays(String name, Setting meant) throws IOException {
+        assertThat(read(name + "=20").value(meant)).contains("20");
+        assertThat(Settings.of(Map.of(name, "20")).names()).containsExactly(meant.key());
+    }
+
+    @Test
+    void theRulesForPathsFollowTheSettingAndNotItsSpelling() throws IOException {
+        assertThat(read("TOKEN_FILE=/run/tokens #2").value(Setting.TOKEN_FILE)).contains("/run/tokens #2");
+        assertThat(read("token.file=C:\\node\\tokens").value(Setting.TOKEN_FILE))
+                .contains("C:\\node\\tokens");
+        assertThatThrownBy(() -> read("BACKUP_ROOTS=/backups #2")).hasMessageContaining("The # may begin a comment");
+    }
+
+    @Test
+    void twoSpellingsAreOneSetting() throws IOException {
+        assertThat(read("port=1\nPORT=2\n").value(Setting.PORT)).contains("2");
+        assertThat(log.lines()).singleElement().asString().contains("port is in lines 1 and 2");
+        assertThatThrownBy(() -> Settings.of(Map.of("port", "1", "PORT", "2")))
+                .hasMessage("The setting port is given twice, as 'PORT' and as 'port'. Remove one of them.");
+    }
+
+    @Test
+    void aVariableHasOneSpelling() {
+        assertThatThrownBy(() -> Settings.fromEnvironment(Map.of("OUTRIGGER_backup_writer", "a")))
+                .hasMessageEndingWith("Did you mean OUTRIGGER_BACKUP_WRITER?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PROT, port", "OUTRIGGER_PROT, port", "outrigger.prot, port", "OUTRIGGER_KEY_FILES, key-file"})
     void theSuggestionIgnoresCaseAndPrefix(String name, String similar) {
         assertThatThrownBy(() -> read(name + "=1"))
                 .hasMessage(file() + ", line 1: The setting '" + name + "' is unknown. Did you mean " + similar + "?");

@@ -142,14 +142,14 @@ final class AgentSettings {
     }
 
     private static Settings of(Map<String, String> arguments) {
-        if (arguments.containsKey("host")) { // This is Jolokia's name for the address.
+        if (Arguments.find("host", arguments).isPresent()) { // This is Jolokia's name for the address.
             throw new IllegalArgumentException("The setting 'host' is unknown. Did you mean address?");
         }
         try {
             return Settings.of(arguments, NAMES);
         } catch (IllegalArgumentException e) {
             // The second key of a pattern looks like an unknown option.
-            boolean hasPattern = arguments.keySet().stream().anyMatch(name -> name.endsWith("mbeans"));
+            boolean hasPattern = arguments.keySet().stream().anyMatch(name -> name.matches("(?i).*mbeans"));
             throw hasPattern ? new IllegalArgumentException(e.getMessage() + " " + Arguments.COMMA_REMEDY, e) : e;
         }
     }

@@ -3,6 +3,7 @@ package dev.outrigger.agent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -78,7 +79,21 @@ final class Arguments {
 
     /** Returns a value, even if other options are malformed. */
     Optional<String> value(String name) {
-        return Optional.ofNullable(values.get(name));
+        return find(name, values);
+    }
+
+    /**
+     * Returns the value of a setting, in any spelling of its name that the library accepts. The library itself cannot be asked, because
+     * it needs Java 17.
+     */
+    static Optional<String> find(String name, Map<String, String> values) {
+        for (Map.Entry<String, String> each : values.entrySet()) {
+            String letters = each.getKey().toLowerCase(Locale.ROOT).replaceAll("^outrigger|[-_.]", "");
+            if (letters.equals(name.replace("-", ""))) {
+                return Optional.of(each.getValue());
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -120,10 +120,10 @@ final class MainClassFilter {
     private Optional<String> find(String name, Map<String, String> file) {
         String variable = "OUTRIGGER_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
         String value = arguments.value(name).orElse(environment.get(variable));
-        if (value == null && file.containsKey(name)) {
-            value = file.get(name).replaceFirst("\\s+#.*", "");
+        if (value != null) {
+            return Optional.of(Arguments.unquoted(value));
         }
-        return Optional.ofNullable(value).map(Arguments::unquoted);
+        return Arguments.find(name, file).map(text -> Arguments.unquoted(text.replaceFirst("\\s+#.*", "")));
     }
 
     private static Map<String, String> read(String file) {

@@ -224,6 +224,7 @@ class ExporterFileTest {
         assertThatThrownBy(() -> check(directory)).isInstanceOf(ExporterFileException.class);
     }
 
+    /** {@code -Dexporter.files=DIRECTORY} names your own files. The comparisons with jmx_exporter read them too. */
     @Test
     @EnabledIfSystemProperty(named = "exporter.files", matches = ".+")
     void allRealFilesLoad() throws IOException {

@@ -39,6 +39,16 @@ class MainClassFilterTest {
         assertThat(accepted("preset=kafka,main-class=any", wrapper)).hasSize(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"MAIN_CLASS", "mainClass", "outrigger.main.class"})
+    void itAcceptsTheSpellingsOfTheLibrary(String name) throws IOException {
+        Path file = Files.writeString(directory.resolve("a"), name + "=a.Wrapper\n");
+
+        assertThat(accepted(name + "=a.Wrapper", Map.of())).containsExactly("a.Wrapper");
+        assertThat(accepted("Config=" + file, Map.of())).containsExactly("a.Wrapper");
+        assertThat(Settings.fromFile(file, AgentSettings.NAMES).names()).containsExactly("main-class");
+    }
+
     @Test
     void aToolIsLeftAloneWhateverElseIsWrong() {
         assertThat(accepted("prot=1,oops,config=missing,preset=kafka", Map.of()))
