@@ -28,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = BackupTool.NAME,
         description = "Reads and restores backups without a node. Never writes to their location.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = "%nKeys and S3 settings that are not given come from the OUTRIGGER_... variables of a node.",
+        footer = HelpFooters.TOOL,
         exitCodeListHeading = "Exit codes:%n",
         subcommands = {
             ListCommand.class,
@@ -54,9 +54,11 @@ public final class BackupTool {
             names = KeyArguments.SIGNING_KEY,
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description =
-                    "Checks signatures with the key in this file. Every byte is part of the key, even a final line break. Repeat the option for earlier keys. The file - is the standard input."
-                            + " Default: OUTRIGGER_BACKUP_SIGNING_KEY_FILE.")
+            description = "Checks signatures with the key in this file. Every byte is part of the key, even a final"
+                    + " line break. Repeat the option for earlier keys. The file - is the standard input."
+                    + " Default: OUTRIGGER_BACKUP_SIGNING_KEY_FILE and OUTRIGGER_BACKUP_ACCEPT_SIGNING_KEY_FILE."
+                    + " Without the option, an unsigned backup is accepted if OUTRIGGER_BACKUP_ACCEPT_UNSIGNED is"
+                    + " true.")
     void addKeyFiles(List<String> files) {
         keyFiles.addAll(files);
     }
@@ -75,9 +77,9 @@ public final class BackupTool {
             names = "--s3-endpoint",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description =
-                    "A store other than Amazon S3. Default: AWS_ENDPOINT_URL, the profile, or OUTRIGGER_S3_ENDPOINT,"
-                            + " which restore prefers. Credentials come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE.")
+            description = "A store other than Amazon S3. Default: AWS_ENDPOINT_URL, the profile, or"
+                    + " OUTRIGGER_S3_ENDPOINT, which restore prefers. Credentials come from AWS_ACCESS_KEY_ID and"
+                    + " AWS_SECRET_ACCESS_KEY, or AWS_PROFILE. A profile may use single sign-on or 'aws login'.")
     private @Nullable String endpoint;
 
     @Option(

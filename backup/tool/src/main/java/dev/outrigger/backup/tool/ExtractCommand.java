@@ -18,7 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code extract}. */
-@Command(name = "extract", description = "Verifies a backup, table, shard or file, and writes it into a directory.")
+@Command(
+        name = "extract",
+        description = "Verifies a backup, table, shard or file, and writes it into a directory.",
+        footer = HelpFooters.EXTRACT)
 final class ExtractCommand extends LocationCommand {
 
     @Parameters(index = "1", paramLabel = "ID", description = ID)

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command {@code list}. A backup that the key has not signed is listed with its time and writer too. */
-@Command(name = "list", description = "Lists the backups at a location, the newest first.")
+@Command(name = "list", description = "Lists the backups at a location, the newest first.", footer = HelpFooters.LIST)
 final class ListCommand extends LocationCommand {
 
     private static final int MAX_TABLES = 3;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = "Verifies a backup, and makes it the data of a stopped node whose tables are directories.",
-        footer = "%nAfter an interruption, run the same command again. Until then, the node does not start.")
+        footer = HelpFooters.RESTORE)
 final class RestoreCommand {
 
     @Parameters(index = "0", paramLabel = "LOCATION", description = LocationCommand.LOCATION)
@@ -44,10 +44,15 @@ final class RestoreCommand {
                     + " Default without an ID: OUTRIGGER_BACKUP_WRITER.")
     private @Nullable String writer;
 
-    @Option(names = "--replace", description = "Replaces existing tables. They are moved aside, and never deleted.")
+    @Option(
+            names = "--replace",
+            description = "Replaces existing tables. They are moved aside, and never deleted."
+                    + " Tables that the backup lacks stay in place.")
     private boolean replace;
 
-    @Option(names = "--if-empty", description = "Succeeds without asking the store if DIRECTORY has tables.")
+    @Option(
+            names = "--if-empty",
+            description = "Succeeds without asking the store if DIRECTORY has tables, even with --replace.")
     private boolean ifEmpty;
 
     @Option(

@@ -134,7 +134,7 @@ final class RestoreObjections {
 
     /**
      * Objects if a backup lacks tables of earlier ones. Looks back as far as the last backup of all tables. Otherwise two backups of the same few
-     * tables in a row would hide that the others are missing.
+     * tables in a row would hide that the others are missing. A table that is declared dropped may be missing.
      */
     private Optional<Objection> lackingTables(WriterHistoryEntry backup, BackupContents content) {
         if (content.isOfAllTables()) {

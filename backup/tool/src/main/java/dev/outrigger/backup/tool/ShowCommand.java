@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code show}. */
-@Command(name = "show", description = "Shows one backup with its shards.")
+@Command(name = "show", description = "Shows one backup with its shards.", footer = HelpFooters.SHOW)
 final class ShowCommand extends LocationCommand {
 
     @Parameters(index = "1", paramLabel = "ID", description = ID)

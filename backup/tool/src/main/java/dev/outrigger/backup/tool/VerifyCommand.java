@@ -11,7 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code verify}. */
-@Command(name = "verify", description = "Reads every byte of a backup, and names each damaged file.")
+@Command(
+        name = "verify",
+        description = "Reads every byte of a backup, and names each damaged file.",
+        footer = HelpFooters.VERIFY)
 final class VerifyCommand extends LocationCommand {
 
     @Parameters(index = "1", paramLabel = "ID", description = ID)

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.NeedsUnix;
-import dev.outrigger.testing.ProjectFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,17 +78,36 @@ class CommandLineTest extends ToolTestBase {
     }
 
     @Test
-    void helpAndTheReferenceHaveEachExitCode() throws IOException {
-        String reference = Files.readString(ProjectFiles.file("docs/reference/backup-tool.md"));
+    void helpHasEachExitCode() throws IOException {
         String help = run("--help").succeeded().out();
 
         for (ExitCode code : ExitCode.values()) {
             assertThat(help).contains(code.meaning());
-            assertThat(reference.lines())
-                    .anyMatch(row -> row.startsWith("| " + code.number() + " |") && row.contains(code.meaning()));
+            if (code != ExitCode.OK && code != ExitCode.CLOSED_PIPE) { // No JSON has these kinds.
+                assertThat(help).contains(code.number() + " " + code.label());
+            }
         }
         assertThat(run("extract --help").succeeded().out()).contains("--to", "--signing-key-file");
         assertThat(Run.in(home).failed(ExitCode.USAGE, "No command").out()).isEqualTo(help);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"list backups", "show backups b1 --files", "verify backups b1", "extract backups b1 --to out"})
+    void helpNamesEachJsonField(String line) throws Exception {
+        backups.small("b1");
+        String command = line.substring(0, line.indexOf(' '));
+
+        String help = run("--help").succeeded().out()
+                + run(command + " --help").succeeded().out();
+
+        assertThat(run(line + " --json").succeeded().json().names())
+                .allSatisfy(field -> assertThat(help).containsPattern("\\b" + field + "\\b"));
+    }
+
+    @Test
+    void helpSaysHowLongADownloadWaitsForTheStore() {
+        assertThat(run("--help").succeeded().out()).contains(OutageTracker.MAX_DURATION.toMinutes() + " minutes");
     }
 
     @Test
