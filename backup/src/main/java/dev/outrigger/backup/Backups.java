@@ -493,6 +493,8 @@ public final class Backups implements Extension, AutoCloseable {
      * <p>Call this method from any thread after the table was dropped. In a cluster, call it on one member. Does not
      * wait for the locations: it records a job for each, which continues after a restart. If that is not possible, the
      * log has a warning and the copies stay.
+     *
+     * <p>A restore of the table withdraws the declaration.
      */
     public void tableDropped(TableName table) {
         closedTables.tableDropped(table);

@@ -129,6 +129,10 @@ public final class BackupsBuilder {
      * make the node read or write elsewhere. Each call adds a root. There is no default: {@link #open()} throws an
      * {@link IllegalArgumentException} if there is no root.
      *
+     * <p>In a directory, a symbolic link must lead to a place inside a root. Backup files get the mode 0600, and
+     * directories 0700. In a setgid directory that its group can read, files get 0640, and subdirectories inherit the
+     * permissions of the group. The umask or a default ACL can restrict these modes.
+     *
      * @param location an existing directory, as an absolute path or as a {@code file:} URL such as
      *     {@code path.toUri().toString()}; or {@code s3://bucket/prefix}
      * @throws IllegalArgumentException if the location is malformed
@@ -462,7 +466,8 @@ public final class BackupsBuilder {
 
     /**
      * Names the writer of this node's backups. A retention rule deletes only backups of its own writer. So two nodes or
-     * clusters that share a location need different names, or one deletes the backups of the other.
+     * clusters that share a location need different names. With the same name, both show the replacement notice, and a
+     * copy that was restored from the original's backups can delete them.
      *
      * <p>Default: the node id.
      *
@@ -474,7 +479,8 @@ public final class BackupsBuilder {
      * settings gets the value instead, and passes it to this method.
      *
      * <p>A {@linkplain #cluster(ShardPlacement, PeerAccess) cluster} needs a name, the same on all members.
-     * {@link #open()} throws an {@link IllegalArgumentException} if a member has none.
+     * {@link #open()} throws an {@link IllegalArgumentException} if a member has none. If the names differ, a backup
+     * gets that of the member that coordinates it, and each name has its own retention.
      *
      * @param name at most 96 bytes in UTF-8. A byte that is not an ASCII letter, a digit or one of {@code . _ -} counts
      *     three times
@@ -595,7 +601,7 @@ public final class BackupsBuilder {
      * Before it waits in this way, a job repeats a failed request in place for ten minutes, or for this time if that is
      * shorter.
      *
-     * <p>Default: one day.
+     * <p>Default: 1 day.
      *
      * <p>The default lets a backup outlast an outage of the store. Shorten it if you would rather have a failed job
      * than a late one. The tasks of the host have {@linkplain TaskOptions#maxWait(Duration) a setting of their own}.

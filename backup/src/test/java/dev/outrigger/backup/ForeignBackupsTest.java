@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 class ForeignBackupsTest {
 
-    private static final String OTHER_DATA = "that its present data has not made";
+    private static final String OTHER_DATA = "that it does not remember making";
 
     @TempDir
     Path directory;

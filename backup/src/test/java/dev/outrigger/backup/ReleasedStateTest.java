@@ -69,7 +69,7 @@ class ReleasedStateTest {
             host.start();
             host.backUp("next");
 
-            assertThat(host.note()).contains("that its present data has not made", "restore its backup copy (");
+            assertThat(host.note()).contains("that it does not remember making", "restore its backup copy (");
             assertThat(host.kept()).contains("copy");
         }
     }
@@ -113,7 +113,7 @@ class ReleasedStateTest {
             host.start();
             host.backUp("next");
 
-            assertThat(host.note()).contains("that its present data has not made", "restore its backup copy (");
+            assertThat(host.note()).contains("that it does not remember making", "restore its backup copy (");
         }
     }
 

@@ -41,7 +41,7 @@ class ReplacementTest {
 
     private static final String AT_LOCATION = "?location=" + TEST_LOCATION;
     private static final String HELD =
-            "stays: this node's present data has not made it. No retention rule deletes it until the"
+            "stays: this node does not remember making it. No retention rule deletes it until the"
                     + " replacement notice is dismissed with DELETE /api/v1/replacement, or ends with a restore";
 
     @TempDir
@@ -235,7 +235,7 @@ class ReplacementTest {
         awaitNotice("If this node replaces node-2, restore its backup other (");
         restore("other", "");
 
-        assertThat(note()).contains("its present data has not made", "restore its backup real (");
+        assertThat(note()).contains("it does not remember making", "restore its backup real (");
         backUp("new-1", "new-2");
         assertThat(ids()).containsExactly("new-2", "other", "real");
 

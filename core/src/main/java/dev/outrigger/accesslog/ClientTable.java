@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientTable {
 
-    static final int MAX_CLIENTS = 256;
+    public static final int MAX_CLIENTS = 256;
     private static final int MAX_USER_AGENT_BYTES = 256;
 
     private final List<String> routes;

@@ -21,7 +21,8 @@ import java.util.Set;
 public interface ClusterProvider {
 
     /**
-     * Returns the cluster as this node sees it.
+     * Returns the cluster as this node sees it. If this method throws, the check {@code cluster-up} fails. Note that
+     * {@link Member#of} throws for an address that is not 1 to 255 visible ASCII characters.
      *
      * @throws Exception if the state is not known now; the message is shown to authorised readers only
      */

@@ -97,7 +97,8 @@ public record CheckOptions(
 
     /**
      * Sets the longest time that a call may take. A call that takes longer counts as failed, and keeps running unless
-     * {@link #interruptAtTimeout()} is set. Raise it for a check that waits for a disk or the network.
+     * {@link #interruptAtTimeout()} is set. Raise it for a check that waits for a disk or the network. Only the time in
+     * which the JVM runs counts, so a long garbage collection pause fails no check.
      *
      * <p>Default: 1 s.
      *

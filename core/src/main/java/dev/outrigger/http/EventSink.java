@@ -9,8 +9,8 @@ public interface EventSink {
 
     /**
      * Sends one event. The event is encoded immediately and buffered until the client reads it. If more than 64 KiB are
-     * buffered, the client is disconnected. It can reconnect with {@code Last-Event-ID}, and a feed that stores its events can
-     * continue from there.
+     * buffered, or a write takes more than 30 seconds, the client is disconnected. It can reconnect with
+     * {@code Last-Event-ID}, and a feed that stores its events can continue from there.
      *
      * @return false if this event and all later ones will not arrive, since the client was disconnected or the stream has ended
      */

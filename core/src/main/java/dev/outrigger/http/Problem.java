@@ -17,9 +17,13 @@ public record Problem(int status, String error, List<HeaderField> headers) {
 
     /** The schema of the error document. */
     public static final JsonSchema SCHEMA = JsonSchema.object()
-            .field("error", JsonSchema.string())
+            .field("error", JsonSchema.string(), "What has happened, and what to do. It never contains a stack trace.")
             .field("status", JsonSchema.integer(400, 599))
-            .field("request_id", JsonSchema.string())
+            .field(
+                    "request_id",
+                    JsonSchema.string(),
+                    "Search the node's log for this id to learn more. A client can choose it with the header"
+                            + " X-Request-Id.")
             .named("Problem");
 
     public Problem {

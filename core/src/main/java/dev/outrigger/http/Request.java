@@ -34,7 +34,10 @@ public interface Request {
     /** Returns the values of all header fields with this name, in the order sent. Upper and lower case are equal. */
     List<String> headers(String name);
 
-    /** Returns the id of this request in logs and error documents: the client's id if it is valid, otherwise a generated one. */
+    /**
+     * Returns the id of this request in logs and error documents: the client's id if it is valid, otherwise a generated
+     * one. A client sends its id in {@code X-Request-Id}, as 1 to 128 ASCII letters, digits or {@code . _ : / + = -}.
+     */
     String requestId();
 
     /** Returns a copy of the body, which the caller may modify. Empty if there is none, at most 64 KiB. */

@@ -1,5 +1,7 @@
 package dev.outrigger.json;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  * <pre>
  *   JsonSchema.object()
  *         .field("address", JsonSchema.string())
- *         .field("version", JsonSchema.string().nullable())
+ *         .field("version", JsonSchema.string().nullable(), "Null if the member does not answer.")
  *         .named("Member")
  * </pre>
  *
@@ -124,11 +126,21 @@ public final class JsonSchema {
         return new JsonSchema(Optional.empty(), Map.of("type", type));
     }
 
-    /** Adds a required field to an object. */
+    /** Adds a required field to an object. A response always has such a field, even if its value is null. */
     public JsonSchema field(String field, JsonSchema schema) {
         List<Object> required = new ArrayList<>(list("required"));
         required.add(field);
         return optional(field, schema).with("required", List.copyOf(required));
+    }
+
+    /**
+     * Adds a required field with a description to an object. The description belongs to the field, so a named schema
+     * stays as it is.
+     *
+     * @param description what the field means, in whole sentences; OpenAPI tools render it as CommonMark
+     */
+    public JsonSchema field(String field, JsonSchema schema, String description) {
+        return field(field, schema.described(description));
     }
 
     /** Adds an optional field to an object. */
@@ -136,6 +148,11 @@ public final class JsonSchema {
         Map<String, Object> properties = new LinkedHashMap<>(map("properties"));
         properties.put(field, schema);
         return with("properties", Collections.unmodifiableMap(properties));
+    }
+
+    /** Adds an optional field to an object, with a description as in {@link #field(String, JsonSchema, String)}. */
+    public JsonSchema optional(String field, JsonSchema schema, String description) {
+        return optional(field, schema.described(description));
     }
 
     /** Limits the number of characters of a string. */
@@ -164,6 +181,17 @@ public final class JsonSchema {
         return new JsonSchema(Optional.of(newName), keywords);
     }
 
+    private JsonSchema described(String description) {
+        Map<String, Object> described = new LinkedHashMap<>();
+        described.put("description", requireNonNull(description, "description"));
+        if (name.isPresent()) {
+            described.put("$ref", this);
+        } else {
+            described.putAll(keywords);
+        }
+        return new JsonSchema(Optional.empty(), described);
+    }
+
     private JsonSchema with(String keyword, Object value) {
         Map<String, Object> extended = new LinkedHashMap<>(keywords);
         extended.put(keyword, value);
@@ -187,7 +215,10 @@ public final class JsonSchema {
         return name;
     }
 
-    /** Returns the keywords of JSON Schema, in order. The values are strings, numbers, schemas, and lists and maps of these. */
+    /**
+     * Returns the keywords of JSON Schema, in order. The values are strings, numbers, schemas, and lists and maps of these.
+     * If a described field has a named schema, that schema is the value of the field's {@code $ref}.
+     */
     public Map<String, Object> keywords() {
         return keywords;
     }

@@ -33,6 +33,16 @@ import javax.management.ObjectName;
  * one underscore, and a leading digit gets one. The endings {@code _total}, {@code _created}, {@code _info} and
  * {@code _bucket} are removed from the name of a metric of any type. A counter then gets {@code _total}. If two
  * samples of one name have equal labels, all samples of that name get the label {@code _objectname}.
+ *
+ * <p>The result differs from that of the exporter in these cases:
+ * <ul>
+ *   <li>If two series still have the same name and labels, the one that is kept may be another one.
+ *   <li>If a value ends with a line break and the pattern ends with a reluctant group, only the exporter appends that
+ *       break to names and labels.
+ *   <li>The value {@code -0} is served as {@code 0}.
+ *   <li>With {@link Builder#namesOf020}, a counter without {@code _total} is declared as untyped, and so is
+ *       {@code x_total} beside a rule's {@code x_created}.
+ * </ul>
  */
 public final class JmxRules {
 
@@ -113,7 +123,10 @@ public final class JmxRules {
             return add(excludedAttributes, objectName, attributes);
         }
 
-        /** Stops reading an attribute once it has returned a type that gives no samples. The default is true. */
+        /**
+         * Stops reading an attribute once it has returned a type that gives no samples. The default is true. The
+         * exclusion ends when the MBean is unregistered, while jmx_exporter 1.0.1 keeps it until a reload.
+         */
         public Builder autoExcludeObjectNameAttributes(boolean autoExclude) {
             this.autoExclude = autoExclude;
             return this;

@@ -136,7 +136,7 @@ public final class JmxSource implements MetricsSource {
      *
      * <p>The source also serves {@code jmx_scrape_duration_seconds}, {@code jmx_scrape_cached_beans} and
      * {@code jmx_scrape_error}, which is 1 if the scrape could not list the MBeans or had no time for all of them. Of
-     * several sources with rules, only the first serves these three.
+     * several sources with rules, only the first serves these three. They describe the current scrape.
      */
     public JmxSource withRules(JmxRules rules) {
         requireNonNull(rules, "rules");

@@ -11,7 +11,8 @@ public enum MetricsFeature {
 
     /**
      * The names of a {@link PrometheusSource} as the host wrote them, such as {@code http.server.requests_total}, for scrapers that ask with
-     * {@code escaping=allow-utf-8}. Other scrapers get underscores.
+     * {@code escaping=allow-utf-8}. Other scrapers get underscores. The parameter {@code name[]} and the labels of
+     * exemplars always have underscores.
      */
     UTF8_NAMES
 }

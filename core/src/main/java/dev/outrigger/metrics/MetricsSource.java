@@ -17,7 +17,8 @@ import java.util.List;
 public interface MetricsSource {
 
     /**
-     * Returns the families of this source. Those with the same name and type are served as one.
+     * Returns the families of this source. Those with the same name and type are served as one. If several of them have
+     * a series with the same labels, that of the first is served.
      *
      * @throws Exception if they cannot be collected now
      */

@@ -150,7 +150,7 @@ public final class LibraryNames {
     public static JsonSchema schema() {
         return JsonSchema.listOf(JsonSchema.object()
                 .field("kind", JsonSchema.enumOf(NameKind.values(), NameKind::label))
-                .field("from", JsonSchema.string())
-                .field("to", JsonSchema.string()));
+                .field("from", JsonSchema.string(), "The usual name. That of a route has its method and its path.")
+                .field("to", JsonSchema.string(), "The name on this node."));
     }
 }

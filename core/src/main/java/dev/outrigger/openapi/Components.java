@@ -46,6 +46,11 @@ final class Components {
      * @throws IllegalArgumentException if a different schema has the same name, and neither gives way
      */
     Map<String, Object> schemaOrReference(JsonSchema schema) {
+        if (schema.keywords().get("$ref") instanceof JsonSchema target) {
+            Map<String, Object> described = new LinkedHashMap<>(schema.keywords());
+            described.putAll(schemaOrReference(target));
+            return described;
+        }
         return schema.name().map(name -> reference(name, schema)).orElseGet(() -> map(schema.keywords()));
     }
 

@@ -57,7 +57,9 @@ public interface Registrar {
 
     /**
      * Adds a line to the text of {@code GET /?verbose}. Callers without read permission do not see it. If the host
-     * adds two lines with the same name, the later one replaces the earlier.
+     * adds two lines with the same name, the later one replaces the earlier. The same holds if the host uses the name
+     * of the library's line {@code backup} or {@code jobs}. If it uses the name of any other line of the library, that
+     * line becomes {@code outrigger-NAME}.
      *
      * @param name one short word before the line
      * @param line called for each request on the event loop; must not block. While it returns an empty text, the line

@@ -41,7 +41,7 @@ public interface ShardProvider {
      * <p>If an id is repeated or out of order, the sidecar calls this method again and sorts a copy. Of two entries
      * with the same id, the worse status counts. A shard with a negative id is counted, but not listed. A null
      * leadership counts as {@link Leadership#NONE}. A null status counts as {@link ShardStatus#DEGRADED}. If no shard
-     * has a status, the call counts as failed.
+     * has a status, the call counts as failed. A null in the collection of {@link #named} or {@link #of} is left out.
      *
      * @throws Exception if the states are not known now; the message is never shown to anonymous readers
      */
@@ -78,8 +78,8 @@ public interface ShardProvider {
     /**
      * Registers a listener that the host should run whenever the state of a shard changes, so that the sidecar sees the
      * change at once and not at the next poll. Called once, when the sidecar starts. The listener returns at once,
-     * throws nothing, and may run on any thread. It has no effect after the sidecar is closed. Default: no listener is
-     * called.
+     * throws nothing, and may run on any thread. It has no effect after the sidecar is closed. If this method throws,
+     * the sidecar polls as usual, and calls it again before each poll. Default: no listener is called.
      */
     default void onChange(Runnable shardsChanged) {}
 

@@ -34,7 +34,8 @@ public interface ShardRule {
 
     /**
      * Returns the rule that always holds. It is the only one with which a provider that hangs or throws fails no probe:
-     * {@code /health/quick} then keeps the last known status of its shard.
+     * {@code /health/quick} then keeps the last known status of its shard. If the node has a quick rule, that rule
+     * alone decides whether such a provider fails {@code /health/quick}.
      */
     static ShardRule none() {
         return NoShardRule.INSTANCE;

@@ -61,7 +61,7 @@ public record TaskOptions(int concurrency, boolean cleanupOnCancel, Duration max
      * Sets how long a task waits in total for {@linkplain TaskFailure#waiting something outside of this process}.
      * Shorten it if a late result is of no use.
      *
-     * <p>Default: one day.
+     * <p>Default: 1 day.
      *
      * @throws IllegalArgumentException if the duration is negative
      */

@@ -1,5 +1,6 @@
 package dev.outrigger.json;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,32 @@ class JsonSchemaTest {
                         Map.entry("b", JsonSchema.string()),
                         Map.entry("c", JsonSchema.bool()),
                         Map.entry("a", JsonSchema.integer(1, 300)));
+    }
+
+    @Test
+    void aDescribedFieldKeepsItsSchemaAndIsRequiredUnlessOptional() {
+        JsonSchema shape = JsonSchema.object()
+                .field("a", JsonSchema.time().nullable(), "The first.")
+                .optional("b", JsonSchema.bool(), "The second.");
+
+        assertThat(shape.keywords()).containsEntry("required", List.of("a"));
+        assertThat(keywordsOf(shape, "a"))
+                .isEqualTo(
+                        Map.of("description", "The first.", "type", List.of("string", "null"), "format", "date-time"));
+        assertThat(keywordsOf(shape, "b")).isEqualTo(Map.of("description", "The second.", "type", "boolean"));
+    }
+
+    @Test
+    void aDescribedFieldRefersToItsNamedSchema() {
+        JsonSchema named = JsonSchema.object().named("Progress");
+
+        assertThat(keywordsOf(JsonSchema.object().field("a", named, "The first."), "a"))
+                .isEqualTo(Map.of("description", "The first.", "$ref", named));
+    }
+
+    private static Map<String, Object> keywordsOf(JsonSchema object, String field) {
+        Map<?, ?> properties = (Map<?, ?>) requireNonNull(object.keywords().get("properties"));
+        return ((JsonSchema) requireNonNull(properties.get(field))).keywords();
     }
 
     @Test

@@ -141,6 +141,69 @@ class OpenApiDocumentTest {
     }
 
     @Test
+    void aDescriptionStandsBesideTheTypeOrTheReferenceOfItsField() {
+        JsonSchema order = JsonSchema.object()
+                .optional("count", JsonSchema.integer(), "How many.")
+                .optional("cart", CART, "The cart.")
+                .optional("earlier", CART.nullable(), "Null at first.")
+                .named("Order");
+
+        assertThat(written(OPEN, returning(order))).contains("""
+                  schemas:
+                    Cart:
+                      type: object
+                      properties:
+                        id:
+                          type: integer
+                          format: int64
+                      required:
+                        - id
+                    Order:
+                      type: object
+                      properties:
+                        count:
+                          description: "How many."
+                          type: integer
+                          format: int64
+                        cart:
+                          description: "The cart."
+                          "$ref": "#/components/schemas/Cart"
+                        earlier:
+                          description: "Null at first."
+                          anyOf:
+                            - "$ref": "#/components/schemas/Cart"
+                            - type: "null"
+                """);
+    }
+
+    @Test
+    void aDescriptionMayHaveAnyText() {
+        JsonSchema order = JsonSchema.object().field("id", JsonSchema.string(), "Note: \"a\" # b\n- c");
+
+        assertThat(written(OPEN, returning(order))).contains(" description: \"Note: \\\"a\\\" # b\\n- c\"\n");
+    }
+
+    @Test
+    void aDescribedFieldFollowsItsSchemaToANewName() {
+        Route library = returning(JsonSchema.object().field("cart", CART, "Ours."));
+        JsonSchema ofHost =
+                JsonSchema.object().field("cart", JsonSchema.string().named("Cart"), "Theirs.");
+        Route host = Route.get("/other")
+                .describedBy(Operation.of("carts").responses(200, "It.", Response.JSON, ofHost))
+                .handledBy(HANDLER);
+
+        assertThat(written(OPEN, List.of(host), library, host))
+                .containsPattern("Ours\\.\n +\"\\$ref\": \"#/components/schemas/OutriggerCart\"")
+                .containsPattern("Theirs\\.\n +\"\\$ref\": \"#/components/schemas/Cart\"");
+    }
+
+    private static Route returning(JsonSchema schema) {
+        return Route.get("/order")
+                .describedBy(Operation.of("carts").responses(200, "It.", Response.JSON, schema))
+                .handledBy(HANDLER);
+    }
+
+    @Test
     void theHostKeepsTheNamesOfItsSchemas() {
         JsonSchema outer = JsonSchema.listOf(JsonSchema.string().named("Cart")).named("OutriggerCart");
         Route host = Route.get("/other")

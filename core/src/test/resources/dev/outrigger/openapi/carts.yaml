@@ -120,12 +120,14 @@ components:
       type: object
       properties:
         error:
+          description: "What has happened, and what to do. It never contains a stack trace."
           type: string
         status:
           type: integer
           minimum: 400
           maximum: 599
         request_id:
+          description: "Search the node's log for this id to learn more. A client can choose it with the header X-Request-Id."
           type: string
       required:
         - error

@@ -81,7 +81,7 @@ public final class OpsSidecar implements AutoCloseable {
     /**
      * Creates a builder.
      *
-     * @param nodeId names the node in every response: 1 to 128 visible characters
+     * @param nodeId names the node in every response: 1 to 128 visible ASCII characters
      * @throws IllegalArgumentException if it is blank, too long or not printable
      */
     public static OpsSidecarBuilder builder(String nodeId) {

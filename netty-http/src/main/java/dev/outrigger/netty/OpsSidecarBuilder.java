@@ -623,7 +623,13 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Older routes of the library and the other routes of the host never move. {@link #start()} throws an
      * {@link IllegalArgumentException} if one of them has the same method and path as this route, or if both paths
-     * match the same request and neither is more specific.
+     * match the same request and neither is more specific. The only routes that can move are those at or below
+     * {@code /admin/maintenance}, {@code /api/v1/replacement}, {@code /api/v1/retention} and
+     * {@code /api/v1/changed-files}.
+     *
+     * <p>A route of the library moves even if the host has only other methods at its path. A more general path of the
+     * host, such as {@code /api/v1/{table}}, moves nothing, and the library's route gets the requests for its exact
+     * path. The status page and other members follow a route that has moved.
      */
     @Override
     public OpsSidecarBuilder route(Route route) {

@@ -127,6 +127,10 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      * the table waits for a running attempt. A backup of the table fails during an attempt, unless it includes several
      * tables that share the lock. The attempts end when the table opens, when its directory is deleted, at
      * {@code Backups.tableDropped}, and when {@code Backups} or {@code DirectoryTables} is closed.
+     *
+     * <p>The pauses between the attempts grow to 10 seconds. An attempt can run at the same time as an action for
+     * another table. To prevent that, give all tables the same {@linkplain DirectoryTablesBuilder#writeLock write
+     * lock}.
      */
     @FunctionalInterface
     public interface TableAction {

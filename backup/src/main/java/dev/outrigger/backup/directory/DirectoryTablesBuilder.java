@@ -71,6 +71,10 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * <p>Two things are given up. Tables are not captured at the same moment, even if they share a lock. And no backup
      * calls the close action, so a wrong one shows only at a restore.
      *
+     * <p>The backup of a table fails if the action throws, writes no data or exceeds the {@link #checkpointTimeout}, or
+     * if the free space falls to the reserve of the volume. The other tables are still backed up. While the action
+     * runs, a restore of the table waits up to 30 seconds for it, and then fails without changing the table.
+     *
      * @param action writes a consistent copy of a table
      */
     public DirectoryTablesBuilder checkpoint(DirectoryTables.Checkpoint action) {
@@ -100,7 +104,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     /**
      * Sets the lock that the host holds while it writes to a table, including writes in the background, so that a
      * snapshot can leave the table open. A snapshot then closes the table only if the host has a file locked or open
-     * for writing.
+     * for writing, or if a file disappears or changes while the snapshot takes it.
      *
      * <p>Default: there is no lock, and each snapshot closes the table, takes its files and opens it again.
      *
@@ -139,6 +143,8 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      *
      * <p>Default: only files that are open for appending count as append-only.
      *
+     * <p>A backup notices if such a file is truncated or gets a new header, but not if bytes change in its middle.
+     *
      * @param isAppendOnly receives the path of a file within its table, with {@code /} as the separator
      */
     public DirectoryTablesBuilder appendOnly(Predicate<String> isAppendOnly) {
@@ -159,8 +165,12 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * systems than Linux. Each backup also reads a share of the others, so that a wrong declaration shows within 30
      * backups or 7 days of the schedule, whichever is longer. Until then, backups have the old content.
      *
-     * <p>This does not apply to a file that {@link #changedInPlace} names too. Name the segments of a log both here and
-     * with {@link #appendOnly}. Such a file may grow, and is skipped once it has stopped growing, even if the host
+     * <p>After a restart, the node knows a shard's files only if it has made the shard's newest backup, and with the
+     * present signing key. Otherwise the next backup stores what the disk has, even if it is corrupt. A verification
+     * cannot find that, because it reads only the backup.
+     *
+     * <p>None of this applies to a file that {@link #changedInPlace} names too. Name the segments of a log both here
+     * and with {@link #appendOnly}. Such a file may grow, and is skipped once it has stopped growing, even if the host
      * keeps it open for writing.
      *
      * @param isImmutable receives the path of a file within its table, with {@code /} as the separator

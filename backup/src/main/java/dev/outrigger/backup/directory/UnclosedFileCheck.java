@@ -21,6 +21,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
  *
  * <p>Memory mappings do not count, because Java keeps them until a garbage collection, even after a proper shutdown.
  * Safe for use by many threads.
+ *
+ * <p>It sees open files only on Linux, and only in this process. It also misses an engine that opens its files for each
+ * write.
+ *
+ * <p>A backup that closes the table notices open files too, and the check {@code backup-tables} reports them. Such a
+ * backup lacks the writes that the engine had not flushed. Unlike a restore, a backup can miss a file that the close
+ * action itself opens or reopens.
  */
 final class UnclosedFileCheck {
 

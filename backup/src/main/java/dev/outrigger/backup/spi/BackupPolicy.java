@@ -385,6 +385,10 @@ public record BackupPolicy(
      * warning if the policy does not. Each series begins with an upload of everything, so frequent backups need long
      * series: 100 hourly backups last only four days.
      *
+     * <p>In a cluster, one snapshot of a member covers up to 32 shards of a table. With more than 250 backups in a
+     * series it covers fewer, down to 8 with 1,000. The member takes further snapshots, at later moments, for its other
+     * shards.
+     *
      * @param n the largest number of backups in a series, 2 to 1,000
      * @throws IllegalArgumentException if the number is out of range
      */

@@ -12,6 +12,9 @@ import java.util.Optional;
  *
  * <p>A backup closes the {@linkplain #snapshot snapshot} of one table before it asks for that of the next. Snapshots that were
  * {@linkplain #snapshots taken together} may be read at the same time.
+ *
+ * <p>While a call takes snapshots, the engine counts as blocked, so a failing liveness check is excused. See
+ * {@code OpsSidecarBuilder.livenessGrace}. The same holds for {@link RestoreTarget#commit}.
  */
 public interface BackupSource {
 

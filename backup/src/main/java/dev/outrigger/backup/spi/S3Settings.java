@@ -13,6 +13,17 @@ import java.util.function.Supplier;
  * How to connect to an object store. Immutable.
  *
  * <p>Default: Amazon S3, with the region and credentials that the AWS SDK finds in the environment.
+ *
+ * <p>Requests go through the first proxy that is set. For an {@code https} endpoint, the order is the system property
+ * {@code https.proxyHost}, the variables {@code https_proxy} and {@code HTTPS_PROXY}, and then the settings for
+ * {@code http}. Those are {@code http.proxyHost}, {@code http_proxy} and {@code HTTP_PROXY}. A system property takes
+ * its port and credentials from the properties {@code proxyPort}, {@code proxyUser} and {@code proxyPassword} of the
+ * same scheme.
+ *
+ * <p>Hosts in {@code http.nonProxyHosts}, and in {@code no_proxy} or {@code NO_PROXY}, bypass the proxy. An entry can
+ * be a domain, which includes its subdomains, a pattern with {@code *}, {@code host:port}, or a range such as
+ * {@code 10.0.0.0/8}. For single sign-on and {@code aws login}, the AWS SDK fetches the credentials by its own proxy
+ * rules.
  */
 public final class S3Settings {
 
@@ -172,8 +183,17 @@ public final class S3Settings {
          * Sets the address of an object store other than Amazon S3. This also changes the default of {@link #pathStyle}
          * to true.
          *
-         * <p>Default: the endpoint that the AWS SDK finds in {@code AWS_ENDPOINT_URL_S3}, {@code AWS_ENDPOINT_URL} or
-         * the AWS profile. Otherwise Amazon S3.
+         * <p>Default: the first of these that is set, and otherwise Amazon S3.
+         *
+         * <ol>
+         *   <li>The system property {@code aws.endpointUrlS3}, then {@code aws.endpointUrl}.
+         *   <li>The variable {@code AWS_ENDPOINT_URL_S3}, then {@code AWS_ENDPOINT_URL}. To use Amazon S3, unset them
+         *       instead of leaving them empty.
+         *   <li>{@code endpoint_url} in the profile that {@code AWS_PROFILE} selects.
+         * </ol>
+         *
+         * <p>{@code AWS_IGNORE_CONFIGURED_ENDPOINT_URLS=true} skips all three, but version 2.41.0 of the AWS SDK
+         * ignores that variable.
          *
          * @param endpoint an {@code http} or {@code https} URL with a host. It may have a port and a path
          * @throws IllegalArgumentException if the URL has another scheme, has no host, or has a user, a query or a
@@ -229,6 +249,10 @@ public final class S3Settings {
          *
          * <p>Default: the credentials that the AWS SDK finds, such as those of environment variables, a profile or the
          * role of the machine.
+         *
+         * <p>By default, the node reads the profile's credentials again when the AWS files change. If the whole profile
+         * is removed, it keeps credentials that work until its restart. It reads the profile's endpoint, region and
+         * {@code ca_bundle} only once.
          *
          * @param credentials called for each request, on the thread of that request, so that changed credentials are
          *     used at once
@@ -291,6 +315,10 @@ public final class S3Settings {
          *
          * <p>Each shard that is being read holds a connection until its end, so a job fails if there are fewer
          * connections than {@code BackupsBuilder.parallelShards}.
+         *
+         * <p>All buckets share the connections, and a job keeps its own while it waits for a store. So leave room for
+         * one job at each location. A job sends up to 32 small requests of one kind at a time, or a quarter of this
+         * number if that is less.
          *
          * @param maxConnections 1 to 1,000
          * @throws IllegalArgumentException if the number is out of range

@@ -9,6 +9,9 @@ import java.util.Optional;
 /**
  * Describes a shard in a backup.
  *
+ * <p>After an interrupted backup, a member of a cluster reuses a finished shard only if the host reports
+ * {@code appliedIndex}. A lower index reveals that the table was dropped and created again.
+ *
  * @param id 0 or more, unique within the table
  * @param name the name that operators know the shard by, such as {@code orders-3}, if it has one. A name that is longer than 256 characters
  *     or contains control characters is dropped

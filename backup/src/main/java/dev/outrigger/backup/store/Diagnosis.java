@@ -8,6 +8,11 @@ import java.io.Serializable;
  * What is wrong with a store, and what to do about it. Code decides by the flags, never by the words. Clients read the words, so they have no
  * secret, and no path of the machine but that of the location.
  *
+ * <p>{@code S3Reasons} has the texts for a bucket, and {@code DiskErrors} and {@code IoCause} those for a directory.
+ * Tests quote only parts of them, so search for a few words of a text before you change it. The backup tool prints the
+ * same texts. It turns the names {@code s3-endpoint} and {@code s3-region} into its options, and exchanges each
+ * {@link NodePhrase}.
+ *
  * @param cause one sentence that says what has failed and why
  * @param remedy whole sentences; empty if the cause is a finished message that is only passed on
  * @param denied whether this is a failure that a node with read-only access gets

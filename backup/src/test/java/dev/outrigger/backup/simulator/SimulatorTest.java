@@ -16,7 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Random histories of several nodes, with faults. {@code -Dstress.simulator=1 -Dstress.seed=SEED} repeats one of them. */
+/**
+ * Random histories of several nodes, with faults. {@code -Dstress.simulator=1 -Dstress.seed=SEED} repeats one of them.
+ *
+ * <p>A history with an even seed also interleaves the parallel requests of a job. So if a method asks the store with a
+ * lock or a permit and is not {@code synchronized}, name it in {@link HeldLocks}.
+ */
 class SimulatorTest {
 
     private static final int HISTORIES = 1_000;

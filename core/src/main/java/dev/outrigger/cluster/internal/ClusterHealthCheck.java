@@ -30,10 +30,10 @@ public final class ClusterHealthCheck implements HealthCheck {
             CheckOptions.readiness().interval(Duration.ofSeconds(1)).timeout(Duration.ofSeconds(1));
 
     /** How long a shard must be missing before it is reported. A shard that moves briefly seems to be open on no member. */
-    static final long MISSING_NANOS = Duration.ofSeconds(4).toNanos();
+    public static final long MISSING_NANOS = Duration.ofSeconds(4).toNanos();
 
     /** How long a member counts as newly away. By then, all others have polled their hosts and reported whether their shards allow a restart. */
-    static final long NEWLY_AWAY_NANOS = Duration.ofSeconds(12).toNanos();
+    public static final long NEWLY_AWAY_NANOS = Duration.ofSeconds(12).toNanos();
 
     private final Supplier<Optional<ClusterState>> state;
     private final Supplier<Optional<MemberSummary>> self;

@@ -34,15 +34,23 @@ public record MemberDetails(
 
     static final JsonSchema SCHEMA = JsonSchema.object()
             .field("ready", JsonSchema.bool())
-            .field("takes_traffic", JsonSchema.bool())
-            .field("leading", JsonSchema.integer())
-            .field("shards_allow_restart", JsonSchema.bool().nullable())
+            .field("takes_traffic", JsonSchema.bool(), "Whether /health/quick returns 200.")
+            .field("leading", JsonSchema.integer(), "The number of shards that this member leads.")
+            .field(
+                    "shards_allow_restart",
+                    JsonSchema.bool().nullable(),
+                    "Whether this member can stop without risk for a shard. Null if its host does not tell.")
             .field("problems", JsonSchema.listOf(MemberProblem.schema().named("MemberProblem")))
-            .optional("led", JsonSchema.string())
+            .optional("led", JsonSchema.string(), "The ids of the shards that this member leads.")
             .optional(
                     "named_shards",
-                    JsonSchema.object().field("open", JsonSchema.integer()).field("impaired", JsonSchema.integer()))
-            .optional("fault_expected", JsonSchema.bool())
+                    JsonSchema.object().field("open", JsonSchema.integer()).field("impaired", JsonSchema.integer()),
+                    "If the shards are named, how many are open, and how many of those are not healthy or have no"
+                            + " leader.")
+            .optional(
+                    "fault_expected",
+                    JsonSchema.bool(),
+                    "True if this member's only fault is normal for now, such as a recovery that has not stalled.")
             .named("MemberDetails");
 
     public MemberDetails {

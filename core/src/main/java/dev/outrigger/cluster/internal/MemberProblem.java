@@ -27,6 +27,8 @@ import java.util.Set;
 public record MemberProblem(String reason, String message, String action, String link, Optional<Since> since) {
 
     private static final int MAX_PROBLEMS = 5;
+
+    /** The greatest length of a reason or a link, in characters. */
     static final int MAX_NAME_LENGTH = 300;
 
     /** The message of a check has the same limit, so it arrives whole. Older members accept that length, and show 300 characters. */
@@ -81,12 +83,15 @@ public record MemberProblem(String reason, String message, String action, String
     /** Returns the schema of an object with the fields of a problem. */
     public static JsonSchema schema() {
         return JsonSchema.object()
-                .field("reason", JsonSchema.string())
+                .field("reason", JsonSchema.string(), "A code for the problem, such as check:disk or no_answer.")
                 .field("message", JsonSchema.string())
-                .field("action", JsonSchema.string())
-                .field("link", JsonSchema.string())
-                .optional("since", JsonSchema.time())
-                .optional("since_exact", JsonSchema.bool());
+                .field("action", JsonSchema.string(), "What to do about it. Empty if nothing is known.")
+                .field(
+                        "link",
+                        JsonSchema.string(),
+                        "The URL of a page that the host offers for this problem. It may be empty.")
+                .optional("since", JsonSchema.time(), "When the problem began or changed its severity.")
+                .optional("since_exact", JsonSchema.bool(), "False if the problem may be older than since.");
     }
 
     /** Returns the first problems of a node: why it is not ready, and then what degrades it. */

@@ -31,11 +31,12 @@ public record MemberSummary(
     public static final JsonSchema SCHEMA = JsonSchema.object()
             .field("health", OverallStatus.schema())
             .field("message", JsonSchema.string())
-            .field("checks_pass", JsonSchema.bool())
-            .field("shards", ShardSummary.SCHEMA.nullable())
+            .field("checks_pass", JsonSchema.bool(), "Whether all checks are healthy.")
+            .field("shards", ShardSummary.SCHEMA.nullable(), "Null if the shards are unknown, or too many to send.")
             .field("details", MemberDetails.SCHEMA.nullable())
             .named("MemberSummary");
 
+    /** The size of the largest summary that a member reads from another one. */
     static final int MAX_BYTES = 640 * 1024;
 
     private static final int MAX_MESSAGE_LENGTH = 300;

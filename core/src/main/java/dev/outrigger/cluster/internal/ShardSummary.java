@@ -28,11 +28,11 @@ public record ShardSummary(
     private static final int MAX_IDS_LENGTH = 192 * 1024;
 
     static final JsonSchema SCHEMA = JsonSchema.object()
-            .field("total", JsonSchema.integer())
-            .field("open", JsonSchema.string())
-            .field("impaired", JsonSchema.string())
-            .field("unavailable", JsonSchema.string())
-            .field("names", JsonSchema.mapOf(JsonSchema.string()))
+            .field("total", JsonSchema.integer(), "The number of shards of all members.")
+            .field("open", JsonSchema.string(), "The ids of the shards that are open on this member.")
+            .field("impaired", JsonSchema.string(), "The ids of those that are not healthy or have no leader.")
+            .field("unavailable", JsonSchema.string(), "The ids of those that serve no requests.")
+            .field("names", JsonSchema.mapOf(JsonSchema.string()), "The names of the first shards by id.")
             .named("ShardSummary");
 
     public ShardSummary {

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HealthMonitor implements AutoCloseable {
 
+    /** How many status changes {@link #transitions()} returns at most. */
+    public static final int MAX_TRANSITIONS = TransitionHistory.MAX_ENTRIES;
+
     private static final Log LOG = Log.of("outrigger.health");
 
     /** How often the progress of a closed gate is published, and a report that could not be published before. */
@@ -213,7 +216,7 @@ public final class HealthMonitor implements AutoCloseable {
         unpublished = true;
     }
 
-    /** Returns the last 64 status changes, oldest first. */
+    /** Returns the last status changes, oldest first. */
     public List<Transition> transitions() {
         return transitions.latest();
     }

@@ -19,6 +19,9 @@ import java.util.function.LongSupplier;
  *   failed: the warnings that were held back are logged
  * </pre>
  *
+ * <p>Progress means that a gate opens, or reports more work done than ever before. A problem that outlasts the grace is
+ * logged with {@code from=expected}.
+ *
  * <p>Safe for use by any thread.
  */
 public final class StartGrace {

@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * three words begin a comment. A file is in UTF-8, or in UTF-16 with a byte order mark. The sidecar reads files again
  * every 5 s. If a file becomes empty, unreadable or malformed, the previous tokens stay valid, and there is a warning
  * and a metric, so that authentication is never disabled by accident.
+ *
+ * <p>A name in these lines has 1 to 64 letters, digits or {@code . _ : @ / -}. A file has at most 1 MiB.
  */
 public final class BearerAuth implements Authenticator {
 

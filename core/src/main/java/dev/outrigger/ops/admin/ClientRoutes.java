@@ -39,24 +39,37 @@ public final class ClientRoutes {
     }
 
     private static JsonSchema withIdentity(JsonSchema object) {
-        return object.field("id", JsonSchema.string())
+        return object.field(
+                        "id",
+                        JsonSchema.string(),
+                        "Identifies the client by its address, user agent and authenticated name. It is the same after"
+                                + " a restart.")
                 .field("address", JsonSchema.string())
                 .field("user_agent", JsonSchema.string().nullable())
-                .field("principal", JsonSchema.string().nullable());
+                .field(
+                        "principal",
+                        JsonSchema.string().nullable(),
+                        "The authenticated name of the client. Null for an anonymous client.");
     }
 
     private static JsonSchema withStats(JsonSchema object) {
         JsonSchema latency = JsonSchema.object()
-                .field("p50", JsonSchema.number())
-                .field("p99", JsonSchema.number())
+                .field("p50", JsonSchema.number(), "The estimated median.")
+                .field("p99", JsonSchema.number(), "The estimated 99th percentile.")
                 .field("max", JsonSchema.number())
                 .named("Latency");
         return object.field("requests", JsonSchema.integer())
-                .field("errors", JsonSchema.integer())
-                .field("bytes_sent", JsonSchema.integer())
+                .field(
+                        "errors",
+                        JsonSchema.integer(),
+                        "The number of requests with a status of 400 or higher, or with an incomplete response.")
+                .field("bytes_sent", JsonSchema.integer(), "The size of all responses, including their headers.")
                 .field("first_seen", JsonSchema.time())
                 .field("last_seen", JsonSchema.time())
-                .field("latency_ms", latency);
+                .field(
+                        "latency_ms",
+                        latency,
+                        "The milliseconds from the end of a request's headers to the end of its response.");
     }
 
     /**
@@ -132,7 +145,7 @@ public final class ClientRoutes {
         return Operation.of(TAG)
                 .responses(
                         200,
-                        "The known clients, the most recent first.",
+                        "The last " + ClientTable.MAX_CLIENTS + " clients, the most recent first.",
                         Response.JSON,
                         JsonSchema.object()
                                 .field("clients", JsonSchema.listOf(clientSchema()))

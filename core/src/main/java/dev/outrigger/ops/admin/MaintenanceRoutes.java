@@ -38,19 +38,32 @@ public final class MaintenanceRoutes {
 
     private static final JsonSchema SCHEMA = JsonSchema.object()
             .field("maintenance", JsonSchema.bool())
-            .field("reason", JsonSchema.string().nullable())
-            .field("ready", JsonSchema.bool())
-            .field("not_ready_reasons", JsonSchema.listOf(JsonSchema.string()))
+            .field(
+                    "reason",
+                    JsonSchema.string().nullable(),
+                    "The reason that the operator has given. Null outside maintenance, and for a caller without read"
+                            + " permission.")
+            .field("ready", JsonSchema.bool(), "Whether /ready returns 200.")
+            .field(
+                    "not_ready_reasons",
+                    JsonSchema.listOf(JsonSchema.string()),
+                    "The reasons that /ready gives, such as gate:maintenance.")
             .named("Maintenance");
 
     private static final Operation BEGIN = operation(
                     "The node is in maintenance, and the probes show it. Clients that connect directly are not affected.")
-            .requestBody(JsonSchema.object().field("reason", JsonSchema.string().length(1, MAX_REASON_LENGTH)))
+            .details("A second request only replaces the reason.")
+            .requestBody(JsonSchema.object()
+                    .field(
+                            "reason",
+                            JsonSchema.string().length(1, MAX_REASON_LENGTH),
+                            "Why the node is taken out of traffic, in one line."))
             .error(400, "The body is malformed, or the reason is missing, blank, too long or not one line of text.")
             .error(503, "The node drains, or the probes do not show the change yet.");
 
     private static final Operation END = operation(
                     "The node is not in maintenance. It may be unready for other reasons.")
+            .details("One request ends the maintenance, even if several operators have begun it.")
             .error(503, "The probes do not show the change yet.");
 
     private final ReadinessGate gate;

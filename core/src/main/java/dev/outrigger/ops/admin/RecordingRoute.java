@@ -32,7 +32,11 @@ public final class RecordingRoute implements Handler {
     static final long MAX_SECONDS = 300;
 
     private static final Operation OPERATION = Operation.of("diagnostics")
-            .requestBody(JsonSchema.object().field("seconds", JsonSchema.integer(1, MAX_SECONDS)))
+            .details("The recording is limited to " + (FlightRecording.MAX_BYTES >> 20)
+                    + " MiB. It omits environment variables, system properties and command lines, because they"
+                    + " often contain secrets.")
+            .requestBody(
+                    JsonSchema.object().field("seconds", JsonSchema.integer(1, MAX_SECONDS), "How long to record."))
             .responses(
                     200,
                     "The recording, sent when the requested time has passed.",

@@ -46,10 +46,17 @@ public final class RegistryRoute implements Handler {
         return JsonSchema.object()
                 .field("method", JsonSchema.string())
                 .field("path", JsonSchema.string())
-                .field("class", JsonSchema.enumOf(Access.values(), Access::letter))
-                .field("enabled", JsonSchema.bool())
+                .field(
+                        "class",
+                        JsonSchema.enumOf(Access.values(), Access::letter),
+                        "Who may call the route if authentication is on. P is a probe, R needs read permission, and W"
+                                + " needs write permission.")
+                .field("enabled", JsonSchema.bool(), "False for an optional route that the host has not enabled.")
                 .field("summary", JsonSchema.string())
-                .field("requests_total", JsonSchema.integer());
+                .field(
+                        "requests_total",
+                        JsonSchema.integer(),
+                        "The number of answered requests, including refused ones. HEAD counts as GET.");
     }
 
     /**

@@ -94,12 +94,15 @@ public final class RootRoute {
                         JsonSchema.object()
                                 .field("message", JsonSchema.string())
                                 .field("node_id", JsonSchema.string())
-                                .field("version", JsonSchema.string())
+                                .field("version", JsonSchema.string(), "The version of the host's product.")
                                 .field("routes", JsonSchema.listOf(lineSchema()))
                                 .named("Root"))
                 .responses(200, "The status page, for clients that prefer HTML.", "text/html", JsonSchema.string())
                 .responses(
                         200, "With verbose: a summary of the node and its cluster.", Response.TEXT, JsonSchema.string())
-                .query("verbose", JsonSchema.string(), "Returns the status of the node and its cluster as text.");
+                .query(
+                        "verbose",
+                        JsonSchema.string(),
+                        "Returns the status of the node and its cluster as text, with advice on what to do.");
     }
 }

@@ -42,10 +42,20 @@ public final class SecretRoutes {
 
     private static final JsonSchema ENTRY = JsonSchema.object()
             .field("key", JsonSchema.string())
-            .field("status", JsonSchema.enumOf(SecretStatus.values(), SecretStatus::label))
-            .field("env_var", JsonSchema.string())
-            .field("created_at", JsonSchema.time().nullable())
-            .field("updated_at", JsonSchema.time().nullable())
+            .field(
+                    "status",
+                    JsonSchema.enumOf(SecretStatus.values(), SecretStatus::label),
+                    "Whether the secret is in the keystore, in the environment, or in both. The keystore takes"
+                            + " precedence.")
+            .field("env_var", JsonSchema.string(), "The name of the environment variable that can provide the secret.")
+            .field(
+                    "created_at",
+                    JsonSchema.time().nullable(),
+                    "When the secret was first stored in the keystore. Null if it is not there.")
+            .field(
+                    "updated_at",
+                    JsonSchema.time().nullable(),
+                    "When the secret was last stored in the keystore. Null if it is not there.")
             .named("Secret");
 
     private static final String TAG = "secrets";
@@ -69,8 +79,9 @@ public final class SecretRoutes {
             .responses(200, "The entry, without the value.", Response.JSON, ENTRY)
             .error(409, "The keystore is full.");
 
-    private static final Operation DELETE =
-            CHANGE.responses(204, "The secret is deleted.").error(404, "The keystore has no such secret.");
+    private static final Operation DELETE = CHANGE.responses(
+                    204, "The secret is removed from the keystore. A value in the environment remains.")
+            .error(404, "The keystore has no such secret.");
 
     private static final Problem NO_VALUE = Problem.badRequest("value: empty (expected: at least one character)");
 

@@ -31,23 +31,36 @@ public final class ThreadsRoute {
     private static final JsonSchema THREAD = JsonSchema.object()
             .field("id", JsonSchema.integer())
             .field("name", JsonSchema.string())
-            .field("state", JsonSchema.string())
+            .field(
+                    "state",
+                    JsonSchema.string(),
+                    "The state of the Java thread in lower case, such as runnable or timed_waiting.")
             .field("daemon", JsonSchema.bool())
             .field("deadlocked", JsonSchema.bool())
-            .field("lock", JsonSchema.string().nullable())
-            .field("lock_owner", JsonSchema.integer().nullable())
-            .field("stack", JsonSchema.listOf(JsonSchema.string()))
+            .field(
+                    "lock",
+                    JsonSchema.string().nullable(),
+                    "The object that the thread waits for. Null if there is none.")
+            .field(
+                    "lock_owner",
+                    JsonSchema.integer().nullable(),
+                    "The id of the thread that owns this lock. Null if there is none.")
+            .field("stack", JsonSchema.listOf(JsonSchema.string()), "The stack trace, with the innermost call first.")
             .named("Thread");
 
     private static final String DESCRIPTION = "The threads, deadlocks first.";
 
     private static final Operation OPERATION = Operation.of("diagnostics")
+            .details("Taking the dump briefly stops the process. Virtual threads are not included.")
             .responses(
                     200,
                     DESCRIPTION,
                     Response.JSON,
                     JsonSchema.object()
-                            .field("deadlocked", JsonSchema.listOf(JsonSchema.integer()))
+                            .field(
+                                    "deadlocked",
+                                    JsonSchema.listOf(JsonSchema.integer()),
+                                    "The ids of the threads that are in a deadlock.")
                             .field("threads", JsonSchema.listOf(THREAD))
                             .named("Threads"))
             .responses(200, DESCRIPTION, Response.TEXT, JsonSchema.string());

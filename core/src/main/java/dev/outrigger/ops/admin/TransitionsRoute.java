@@ -21,17 +21,23 @@ public final class TransitionsRoute {
 
     private static final JsonSchema TRANSITION = JsonSchema.object()
             .field("time", JsonSchema.time())
-            .field("subject", JsonSchema.string())
-            .field("from", JsonSchema.string())
-            .field("to", JsonSchema.string())
-            .field("reason", JsonSchema.string().nullable())
-            .field("stack", JsonSchema.listOf(JsonSchema.string()))
+            .field("subject", JsonSchema.string(), "What has changed: lifecycle, health, ready, traffic or check:NAME.")
+            .field("from", JsonSchema.string(), "The state before the change.")
+            .field("to", JsonSchema.string(), "The state after the change.")
+            .field(
+                    "reason",
+                    JsonSchema.string().nullable(),
+                    "The cause of the change. Null if there is none to report.")
+            .field(
+                    "stack",
+                    JsonSchema.listOf(JsonSchema.string()),
+                    "The stack trace of a hung check. It is empty for other changes.")
             .named("Transition");
 
     private static final Operation OPERATION = Operation.of("diagnostics")
             .responses(
                     200,
-                    "The latest changes, oldest first.",
+                    "The last " + HealthMonitor.MAX_TRANSITIONS + " changes of health, oldest first.",
                     Response.JSON,
                     JsonSchema.object()
                             .field("transitions", JsonSchema.listOf(TRANSITION))

@@ -5,6 +5,7 @@ import dev.outrigger.cluster.Member;
 import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.ShardRegion;
+import dev.outrigger.cluster.internal.ClusterHealthCheck;
 import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Response;
@@ -13,6 +14,7 @@ import dev.outrigger.json.JsonWriter;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Writes the JSON documents of the cluster routes. Some use camel case, since their clients expect it. */
 final class ClusterJson {
@@ -23,15 +25,30 @@ final class ClusterJson {
     private ClusterJson() {}
 
     private static JsonSchema memberSchema() {
+        JsonSchema uniqueAddress = JsonSchema.object()
+                .field("address", addressSchema())
+                .field(
+                        "uid",
+                        JsonSchema.integer(),
+                        "A number that changes at each restart of the member. It is 0 if the host has none.");
         return JsonSchema.object()
                 .field("address", addressSchema())
-                .field("status", JsonSchema.enumOf(MemberStatus.values()))
-                .field("roles", JsonSchema.listOf(JsonSchema.string()))
                 .field(
-                        "uniqueAddress",
-                        JsonSchema.object().field("address", addressSchema()).field("uid", JsonSchema.integer()))
-                .field("version", JsonSchema.string().nullable())
-                .field("ops_url", JsonSchema.string().nullable())
+                        "status",
+                        JsonSchema.enumOf(MemberStatus.values()),
+                        "A full member is up. One that has joined while others were unreachable is weakly_up, one that"
+                                + " leaves and has handed over everything is exiting, and one that was declared dead"
+                                + " is down.")
+                .field("roles", JsonSchema.listOf(JsonSchema.string()))
+                .field("uniqueAddress", uniqueAddress, "Tells apart the processes that have run at one address.")
+                .field(
+                        "version",
+                        JsonSchema.string().nullable(),
+                        "The version of the host's product on the member. Null if it is unknown.")
+                .field(
+                        "ops_url",
+                        JsonSchema.string().nullable(),
+                        "The URL of the member's sidecar. Null if it is unknown.")
                 .named("Member");
     }
 
@@ -125,8 +142,11 @@ final class ClusterJson {
     /** The schema of {@code /cluster/members}. */
     static JsonSchema membersSchema() {
         return JsonSchema.object()
-                .field("selfAddress", addressSchema())
-                .field("leader", addressSchema().nullable())
+                .field("selfAddress", addressSchema(), "The address of this node.")
+                .field(
+                        "leader",
+                        addressSchema().nullable(),
+                        "The address of the cluster's leader. Null if there is none.")
                 .field("members", JsonSchema.listOf(memberSchema()))
                 .named("Members");
     }
@@ -134,47 +154,92 @@ final class ClusterJson {
     /** The schema of {@code /cluster/leader}. */
     static JsonSchema leaderSchema() {
         return JsonSchema.object()
-                .field("leader", addressSchema().nullable())
-                .field("isSelf", JsonSchema.bool())
+                .field(
+                        "leader",
+                        addressSchema().nullable(),
+                        "The address of the cluster's leader. Null if there is none.")
+                .field("isSelf", JsonSchema.bool(), "Whether this node is the leader.")
                 .named("Leader");
     }
 
     /** The schema of {@code /cluster/shards}. */
     static JsonSchema regionsSchema() {
+        JsonSchema region = JsonSchema.object()
+                .field("address", addressSchema())
+                .field("shards", shardsSchema(), "The ids of the shards on this member.")
+                .optional("shardNames", shardNamesSchema(), "The names of these shards by id, if they have names.");
         return JsonSchema.object()
-                .field("typeName", JsonSchema.string())
-                .field(
-                        "regions",
-                        JsonSchema.listOf(JsonSchema.object()
-                                .field("address", addressSchema())
-                                .field("shards", shardsSchema())
-                                .optional("shardNames", shardNamesSchema())))
+                .field("typeName", JsonSchema.string(), "The type of shards that the request has named.")
+                .field("regions", JsonSchema.listOf(region), "The members, each with its shards of this type.")
                 .named("Regions");
     }
 
     /** The schema of {@code /cluster/restart-safety}. */
     static JsonSchema safetySchema() {
+        JsonSchema problem = JsonSchema.object()
+                .field(
+                        "reason",
+                        JsonSchema.string(),
+                        "The name of a list in risks, or replicas_unknown if the host's report has lost replicas. The"
+                                + " node is never safe then.")
+                .field("message", JsonSchema.string())
+                .field("action", JsonSchema.string(), "What to do about it.");
         return JsonSchema.object()
-                .field("safe", JsonSchema.bool())
+                .field("safe", JsonSchema.bool(), "Whether this node can stop now without any of the risks.")
                 .field(
                         "risks",
-                        JsonSchema.object()
-                                .field("quorum_loss", shardsSchema())
-                                .field("offline", shardsSchema())
-                                .field("below_min_in_sync", shardsSchema())
-                                .field("single_replica", shardsSchema())
-                                .optional("no_ready_member", shardsSchema())
-                                .field("members_not_ready", JsonSchema.listOf(addressSchema())))
-                .optional("shard_names", shardNamesSchema())
-                .field("recovered_percent", JsonSchema.number())
+                        risksSchema(),
+                        "What would be at risk if this node stopped now. A shard that is not movable is not at risk if"
+                                + " its replica on this node has already stopped. No shard is listed for the only"
+                                + " remaining member of a cluster, or for a node with singleNode(true) and no cluster,"
+                                + " although its data is unavailable while it is down. A node that has"
+                                + " singleNode(false), or reports a remote replica or a movable shard, never counts as"
+                                + " the only one.")
+                .optional("shard_names", shardNamesSchema(), "The names of the shards in risks, by id.")
+                .field(
+                        "recovered_percent",
+                        JsonSchema.number(),
+                        "The share of this node's replicas that are in sync, which stays below 100 until the node has"
+                                + " started. After a restart, wait until the node is ready and reports 100 before you"
+                                + " restart the next one.")
+                .optional("problems", JsonSchema.listOf(problem), "Explains each risk. Absent if the node is safe.")
                 .optional(
-                        "problems",
-                        JsonSchema.listOf(JsonSchema.object()
-                                .field("reason", JsonSchema.string())
-                                .field("message", JsonSchema.string())
-                                .field("action", JsonSchema.string())))
-                .optional("shards", JsonSchema.listOf(RequestedShardReplicas.schema()))
+                        "shards",
+                        JsonSchema.listOf(RequestedShardReplicas.schema()),
+                        "The shards that the parameter shards names.")
                 .named("RestartSafety");
+    }
+
+    private static JsonSchema risksSchema() {
+        return JsonSchema.object()
+                .field(
+                        "quorum_loss",
+                        shardsSchema(),
+                        "The ids of the shards that would lose the majority of their voters. A voter that lags behind"
+                                + " still counts.")
+                .field(
+                        "offline",
+                        shardsSchema(),
+                        "The ids of the shards that would go offline, because no other node has a replica in sync.")
+                .field(
+                        "below_min_in_sync",
+                        shardsSchema(),
+                        "The ids of the shards that would refuse writes, because too few replicas would be in sync.")
+                .field("single_replica", shardsSchema(), "The ids of the shards whose only replica is on this node.")
+                .optional(
+                        "no_ready_member",
+                        shardsSchema(),
+                        "The ids of the movable shards, unless another member is known to be up and ready.")
+                .field(
+                        "members_not_ready",
+                        JsonSchema.listOf(addressSchema()),
+                        "The members to wait for, because they are less ready than this node, judged by /ready and"
+                                + " /health/quick. Equally unready members do not wait for each other, and one that"
+                                + " does not report its readiness counts as ready. A member that becomes unreachable"
+                                + " is listed for "
+                                + TimeUnit.NANOSECONDS.toSeconds(ClusterHealthCheck.NEWLY_AWAY_NANOS)
+                                + " seconds, until the shard states reflect its absence. With named shards or without"
+                                + " any, it stays listed until it returns or is declared down.");
     }
 
     /** The schema of {@code /cluster/leave}. */
@@ -184,6 +249,7 @@ final class ClusterJson {
 
     /** The schema of {@code /cluster/down}. */
     static JsonSchema downedSchema() {
-        return JsonSchema.object().field("downed", addressSchema());
+        return JsonSchema.object()
+                .field("downed", addressSchema(), "The address of the member that was declared dead.");
     }
 }

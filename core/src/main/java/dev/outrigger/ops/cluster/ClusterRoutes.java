@@ -48,16 +48,28 @@ public final class ClusterRoutes {
 
     private static final String TAG = "cluster";
     private static final int MAX_TYPES_CHARS = 200;
-    private static final String PROVIDER_UNAVAILABLE = "The call to the host timed out or failed.";
+    private static final String PROVIDER_UNAVAILABLE = "The call to the host has failed, or has taken longer than "
+            + ProviderCallTracker.TIMEOUT.toSeconds() + " seconds. This changes no probe.";
 
     private static final Operation LEAVE = Operation.of(TAG)
-            .query("force", JsonSchema.enumOf("true"), "Leaves even if that puts shards at risk.")
+            .details("Drains this node and then removes it from the cluster, without waiting for the removal. The node"
+                    + " does not become ready again, but the sidecar runs until the host closes it. If the"
+                    + " removal fails, the status shows the lifecycle leave_failed, and the request can be"
+                    + " sent again.")
+            .query("force", JsonSchema.enumOf("true"), "Ignores all risks of /cluster/restart-safety.")
             .responses(200, "The node is leaving, or has left.", Response.JSON, ClusterJson.leavingSchema())
-            .error(409, "A shard would be at risk, or another member is not ready.")
+            .error(
+                    409,
+                    "There is a restart risk other than single_replica. Shards whose only replica is on this node do"
+                            + " not stop the request, so the host must hand them over.")
             .error(503, PROVIDER_UNAVAILABLE);
 
     private static final Operation DOWN = Operation.of(TAG)
-            .requestBody(JsonSchema.object().field("address", JsonSchema.pattern("[!-~]{1,255}")))
+            .requestBody(JsonSchema.object()
+                    .field(
+                            "address",
+                            JsonSchema.pattern("[!-~]{1,255}"),
+                            "The member to declare dead, as /cluster/members lists it."))
             .responses(200, "The member is marked as down.", Response.JSON, ClusterJson.downedSchema())
             .error(400, "The body is malformed, or has no address.")
             .error(404, "The member is unknown, or already down.")

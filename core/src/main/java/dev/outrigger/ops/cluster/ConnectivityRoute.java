@@ -1,5 +1,6 @@
 package dev.outrigger.ops.cluster;
 
+import dev.outrigger.cluster.ConnectivityProbe;
 import dev.outrigger.cluster.internal.ConnectivityReport;
 import dev.outrigger.cluster.internal.ConnectivityStatus;
 import dev.outrigger.http.Operation;
@@ -73,26 +74,46 @@ public final class ConnectivityRoute {
 
     private static JsonSchema clientSchema() {
         return JsonSchema.object()
-                .field("name", JsonSchema.string())
-                .field("kind", JsonSchema.string())
+                .field("name", JsonSchema.string(), "The name of the external system, or the address of the member.")
+                .field(
+                        "kind",
+                        JsonSchema.string(),
+                        "It is peer for another member. For an external system it is dependency, or a word of the"
+                                + " host's choice.")
                 .field("url", JsonSchema.string().nullable())
-                .field("status", JsonSchema.enumOf(ConnectivityStatus.values()))
-                .field("latency_ms", JsonSchema.number().nullable())
-                .field("last_success", JsonSchema.time().nullable())
-                .field("message", JsonSchema.string().nullable())
-                .field("age_ms", JsonSchema.integer().nullable())
+                .field(
+                        "status",
+                        JsonSchema.enumOf(ConnectivityStatus.values()),
+                        "The result of the last test, or unknown before the first. The sidecar tests each connection"
+                                + " every " + ConnectivityProbe.INTERVAL.toSeconds()
+                                + " seconds, which is also the timeout, and one failure makes it offline.")
+                .field(
+                        "latency_ms",
+                        JsonSchema.number().nullable(),
+                        "How long the last test took. Null unless the status is online.")
+                .field("last_success", JsonSchema.time().nullable(), "When a test last succeeded. Null if none has.")
+                .field(
+                        "message",
+                        JsonSchema.string().nullable(),
+                        "What the last test has reported. Null if there is nothing, or the caller lacks read"
+                                + " permission.")
+                .field("age_ms", JsonSchema.integer().nullable(), "The age of the last result. Null before the first.")
                 .named("ReachedClient");
     }
 
     private static Operation operation() {
+        JsonSchema connectivity = JsonSchema.object()
+                .field(
+                        "status",
+                        JsonSchema.enumOf("unhealthy", "degraded", "unknown", "healthy"),
+                        "It is unhealthy if a connection that the host requires is offline, and degraded if another"
+                                + " one is. Otherwise it is unknown until each connection has a result.")
+                .field(
+                        "clients",
+                        JsonSchema.listOf(clientSchema()),
+                        "The connections from this node to external systems and other members.")
+                .named("Connectivity");
         return Operation.of("health")
-                .responses(
-                        200,
-                        "The latest result for each dependency and peer.",
-                        Response.JSON,
-                        JsonSchema.object()
-                                .field("status", JsonSchema.enumOf("unhealthy", "degraded", "unknown", "healthy"))
-                                .field("clients", JsonSchema.listOf(clientSchema()))
-                                .named("Connectivity"));
+                .responses(200, "The latest result for each dependency and peer.", Response.JSON, connectivity);
     }
 }

@@ -148,13 +148,21 @@ final class RequestedShardReplicas implements ReplicaVisitor, NamedShardListener
                 .field("id", JsonSchema.integer())
                 .field(
                         "leadership",
-                        JsonSchema.enumOf("local", "remote", "none").nullable())
-                .field("leader", JsonSchema.string().nullable())
-                .field("in_sync", JsonSchema.integer())
-                .field("behind", JsonSchema.integer())
-                .field("offline", JsonSchema.integer())
-                .optional("partial", JsonSchema.bool())
-                .optional("movable", JsonSchema.bool())
+                        JsonSchema.enumOf("local", "remote", "none").nullable(),
+                        "Whether this node leads the shard (local), another one does (remote), or none does. Null if"
+                                + " the host does not report the shard.")
+                .field(
+                        "leader",
+                        JsonSchema.string().nullable(),
+                        "The address of the leader if it is remote and known. Otherwise null.")
+                .field("in_sync", JsonSchema.integer(), "The number of replicas that are in sync.")
+                .field("behind", JsonSchema.integer(), "The number of replicas that lag behind.")
+                .field("offline", JsonSchema.integer(), "The number of replicas that are offline.")
+                .optional(
+                        "partial",
+                        JsonSchema.bool(),
+                        "True if the host does not tell how many replicas are not in sync.")
+                .optional("movable", JsonSchema.bool(), "True if another member can take over the shard.")
                 .named("ShardReplicas");
     }
 }

@@ -83,10 +83,13 @@ public final class RestartSafetyRoute {
 
     private static Operation operation() {
         return Operation.of("cluster")
+                .details("A safe result is not a reservation: two nodes can both report it although only one of them"
+                        + " may stop.")
                 .query(
                         "shards",
                         JsonSchema.string(),
-                        "Adds leader and replicas of the shards with these ids, such as 0,1,7.")
+                        "Adds the leader and the replica counts of up to " + RequestedShardReplicas.MAX_SHARDS
+                                + " shards with these ids, such as 0,1,7.")
                 .error(400, "The parameter shards is malformed, or has too many ids.")
                 .responses(200, "It is safe to stop this node.", Response.JSON, ClusterJson.safetySchema())
                 .responses(

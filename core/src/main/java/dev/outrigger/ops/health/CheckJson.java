@@ -41,20 +41,66 @@ final class CheckJson {
     private CheckJson() {}
 
     private static JsonSchema fields(JsonSchema object) {
-        return object.field("ok", JsonSchema.bool())
-                .field("status", JsonSchema.enumOf(CheckStatus.values()))
-                .field("kind", JsonSchema.enumOf(CheckKind.values()))
-                .field("scope", JsonSchema.enumOf(CheckScope.values()))
-                .field("critical", JsonSchema.bool())
-                .field("message", JsonSchema.string().nullable())
-                .field("time", JsonSchema.time().nullable())
-                .field("duration_ms", JsonSchema.number().nullable())
-                .field("age_ms", JsonSchema.integer().nullable())
-                .field("details", JsonSchema.object().nullable())
-                .field("code", JsonSchema.enumOf(FailureCode.values()).nullable())
-                .optional("paused_by", JsonSchema.string())
-                .optional("action", JsonSchema.string())
-                .optional("link", JsonSchema.string());
+        return withLastCall(withStatus(object))
+                .optional(
+                        "paused_by",
+                        JsonSchema.string(),
+                        "The job that has blocked or closed the engine. While it does so, this check does not fail the"
+                                + " liveness probe.")
+                .optional("action", JsonSchema.string(), "What to do about a check that fails or is degraded.")
+                .optional("link", JsonSchema.string(), "The URL of a page that the host offers for this problem.");
+    }
+
+    private static JsonSchema withStatus(JsonSchema object) {
+        return object.field(
+                        "ok",
+                        JsonSchema.bool(),
+                        "Whether the check passes. For a single check, it tells whether the response is 200.")
+                .field(
+                        "status",
+                        JsonSchema.enumOf(CheckStatus.values()),
+                        "A healthy or degraded check passes, and an unknown one has no result yet. The others fail:"
+                                + " hung means that the call has timed out and is still running, and stale that the"
+                                + " last result is older than three intervals, or than one interval plus the timeout"
+                                + " if that is longer.")
+                .field(
+                        "kind",
+                        JsonSchema.enumOf(CheckKind.values()),
+                        "A failed liveness check means that the process needs a restart. A failed readiness check"
+                                + " means that the node should get no traffic for now.")
+                .field(
+                        "scope",
+                        JsonSchema.enumOf(CheckScope.values()),
+                        "What the check depends on: this process and its machine (local), other members (cluster), or"
+                                + " other systems (external).")
+                .field(
+                        "critical",
+                        JsonSchema.bool(),
+                        "Whether a failure of the check fails a probe. Otherwise it only degrades the node.");
+    }
+
+    private static JsonSchema withLastCall(JsonSchema object) {
+        return object.field(
+                        "message",
+                        JsonSchema.string().nullable(),
+                        "What the last call has reported. Null if there is nothing, or the caller lacks read"
+                                + " permission.")
+                .field("time", JsonSchema.time().nullable(), "The time of the last result. Null before the first.")
+                .field(
+                        "duration_ms",
+                        JsonSchema.number().nullable(),
+                        "How long the last call took. After a late call has returned, this is its whole duration.")
+                .field("age_ms", JsonSchema.integer().nullable(), "The age of the last result. Null before the first.")
+                .field(
+                        "details",
+                        JsonSchema.object().nullable(),
+                        "The values that the check has reported, and in stack the stack trace of an exception or a"
+                                + " hung call. Null if the caller lacks read permission.")
+                .field(
+                        "code",
+                        JsonSchema.enumOf(FailureCode.values()).nullable(),
+                        "Why the last call gave no result: error if it threw an exception, or timeout if it took too"
+                                + " long. Otherwise null.");
     }
 
     static void write(JsonWriter json, CheckReport check, boolean ok, DetailLevel detailLevel) {

@@ -2,6 +2,7 @@ package dev.outrigger.ops.health;
 
 import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.internal.ClusterHealth;
+import dev.outrigger.cluster.internal.ClusterHealthCheck;
 import dev.outrigger.cluster.internal.MemberDetails;
 import dev.outrigger.cluster.internal.MemberHealth;
 import dev.outrigger.cluster.internal.MemberRow;
@@ -15,25 +16,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** Writes the health of a cluster for {@link StatusRoute}. */
 final class ClusterHealthJson {
 
     private ClusterHealthJson() {}
 
-    private static JsonSchema rowSchema() {
+    private static JsonSchema memberSchema() {
         return JsonSchema.object()
                 .field("address", JsonSchema.string())
-                .field("status", JsonSchema.enumOf(MemberStatus.values()))
-                .field("answers", JsonSchema.bool())
-                .field("health", OverallStatus.schema())
-                .field("ready", JsonSchema.bool().nullable())
-                .field("restart_safe", JsonSchema.bool().nullable())
-                .field("leading", JsonSchema.integer().nullable())
-                .field("open", JsonSchema.integer().nullable())
-                .field("impaired", JsonSchema.integer().nullable())
-                .field("takes_traffic", JsonSchema.bool().nullable())
-                .field("away", JsonSchema.bool())
+                .field("status", JsonSchema.enumOf(MemberStatus.values()), "What the host reports about the member.")
+                .field(
+                        "answers",
+                        JsonSchema.bool(),
+                        "Whether the member's sidecar answers. Also true if the address of that sidecar is unknown.")
+                .field(
+                        "health",
+                        OverallStatus.schema(),
+                        "What the member reports about itself. It is unknown if the member does not tell.");
+    }
+
+    private static JsonSchema rowSchema() {
+        String orNull = " Null if the member does not tell.";
+        return memberSchema()
+                .field("ready", JsonSchema.bool().nullable(), "Whether its /ready returns 200." + orNull)
+                .field(
+                        "restart_safe",
+                        JsonSchema.bool().nullable(),
+                        "Whether it can safely stop now. This can lag behind its /cluster/restart-safety by a few"
+                                + " seconds." + orNull)
+                .field("leading", JsonSchema.integer().nullable(), "The number of shards that it leads." + orNull)
+                .field("open", JsonSchema.integer().nullable(), "The number of its open shards." + orNull)
+                .field(
+                        "impaired",
+                        JsonSchema.integer().nullable(),
+                        "The number of its shards that are not healthy or have no leader." + orNull)
+                .field("takes_traffic", JsonSchema.bool().nullable(), "Whether its /health/quick returns 200." + orNull)
+                .field(
+                        "away",
+                        JsonSchema.bool(),
+                        "True if the member does not answer, or if the cluster reports it as unreachable, down or"
+                                + " removed.")
                 .named("MemberRow");
     }
 
@@ -96,27 +120,38 @@ final class ClusterHealthJson {
     private static JsonSchema shardsSchema() {
         return JsonSchema.object()
                 .field("count", JsonSchema.integer())
-                .field("ids", JsonSchema.listOf(JsonSchema.integer()))
-                .optional("names", JsonSchema.mapOf(JsonSchema.string()))
+                .field(
+                        "ids",
+                        JsonSchema.listOf(JsonSchema.integer()),
+                        "The ids of the first " + ShardSummary.SHOWN + " shards.")
+                .optional(
+                        "names",
+                        JsonSchema.mapOf(JsonSchema.string()),
+                        "The names of these shards by id, as far as they have names.")
                 .named("AffectedShards");
     }
 
     static JsonSchema schema() {
-        return JsonSchema.object()
-                .field("members", JsonSchema.integer())
-                .field("self", JsonSchema.string())
+        JsonSchema notWell = memberSchema()
+                .field("message", JsonSchema.string())
                 .field(
-                        "not_well",
-                        JsonSchema.listOf(JsonSchema.object()
-                                .field("address", JsonSchema.string())
-                                .field("status", JsonSchema.enumOf(MemberStatus.values()))
-                                .field("answers", JsonSchema.bool())
-                                .field("health", OverallStatus.schema())
-                                .field("message", JsonSchema.string())
-                                .field("shards", shardsSchema().nullable())
-                                .named("MemberHealth")))
-                .field("missing_shards", shardsSchema())
-                .field("nodes", JsonSchema.listOf(rowSchema()))
+                        "shards",
+                        shardsSchema().nullable(),
+                        "All shards of a member that is away, or else those that are not healthy or have no leader."
+                                + " Null if they are unknown.")
+                .named("MemberHealth");
+        return JsonSchema.object()
+                .field("members", JsonSchema.integer(), "The number of members.")
+                .field("self", JsonSchema.string(), "The address of this node.")
+                .field("not_well", JsonSchema.listOf(notWell), "The members that have problems.")
+                .field(
+                        "missing_shards",
+                        shardsSchema(),
+                        "The shards that no reachable member has served for "
+                                + TimeUnit.NANOSECONDS.toSeconds(ClusterHealthCheck.MISSING_NANOS)
+                                + " seconds. Finding them needs several members that all report their shards, and ids"
+                                + " that run from 0 without gaps.")
+                .field("nodes", JsonSchema.listOf(rowSchema()), "All members, sorted by address.")
                 .named("ClusterHealth");
     }
 }

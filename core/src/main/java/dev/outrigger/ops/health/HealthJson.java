@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /** Writes the JSON documents of a report, except for the list of shards. Not final, so that tests can count the calls and let them fail. */
 class HealthJson {
@@ -29,14 +30,22 @@ class HealthJson {
 
     private static JsonSchema withProgress(JsonSchema object, String good, String bad) {
         JsonSchema progress = JsonSchema.object()
-                .field("done", JsonSchema.integer())
-                .field("total", JsonSchema.integer().nullable())
-                .field("phase", JsonSchema.string())
+                .field("done", JsonSchema.integer(), "How much work is done, in a unit that the host chooses.")
+                .field("total", JsonSchema.integer().nullable(), "All work, in the same unit. Null if it is unknown.")
+                .field("phase", JsonSchema.string(), "What the node is doing now.")
                 .named("Progress");
-        return object.field("ok", JsonSchema.bool())
+        return object.field("ok", JsonSchema.bool(), "Whether the node is " + good + ".")
                 .field("status", JsonSchema.enumOf(good, bad))
-                .field("reasons", JsonSchema.listOf(JsonSchema.string()))
-                .field("progress", progress.nullable());
+                .field(
+                        "reasons",
+                        JsonSchema.listOf(JsonSchema.string()),
+                        "Why the probe fails: starting, draining, gate:NAME, check:NAME, pause:ID, shards or"
+                                + " monitor_stalled. The last means that no check has been scheduled for "
+                                + TimeUnit.NANOSECONDS.toSeconds(ProbeResponseCache.STALLED_NANOS) + " seconds.")
+                .field(
+                        "progress",
+                        progress.nullable(),
+                        "The progress of the first closed gate that reports one. Null if there is no such gate.");
     }
 
     /** {@code {"ok":…,"status":…,"node_id":…,…,"checks":{…}}}, without the shards and the warnings. */
@@ -141,30 +150,52 @@ class HealthJson {
 
     static JsonSchema healthSchema() {
         return JsonSchema.object()
-                .field("ok", JsonSchema.bool())
-                .field("status", JsonSchema.enumOf(HealthStatus.values()))
+                .field("ok", JsonSchema.bool(), "Whether the node is live, so that it needs no restart.")
+                .field(
+                        "status",
+                        JsonSchema.enumOf(HealthStatus.values()),
+                        "The node is unhealthy if a critical liveness check fails, or if no check has been scheduled"
+                                + " for " + TimeUnit.NANOSECONDS.toSeconds(ProbeResponseCache.DEAD_NANOS)
+                                + " seconds. It is degraded if another check fails or is degraded, a shard is not"
+                                + " healthy or has no leader, or the shard provider keeps failing.")
                 .field("node_id", JsonSchema.string())
                 .field("uptime_seconds", JsonSchema.integer())
-                .field("total_shards", JsonSchema.integer().nullable())
-                .field("active_shards", JsonSchema.integer().nullable())
-                .field("checks", JsonSchema.mapOf(CheckJson.schema()))
-                .optional("shards", JsonSchema.listOf(ShardListJson.schema()).nullable())
-                .field("warnings", JsonSchema.listOf(JsonSchema.string()))
+                .field(
+                        "total_shards",
+                        JsonSchema.integer().nullable(),
+                        "The number of shards of all nodes, or of this node if the shards are named. Null if it is"
+                                + " unknown.")
+                .field(
+                        "active_shards",
+                        JsonSchema.integer().nullable(),
+                        "The number of shards that are open on this node. Null if it is unknown.")
+                .field("checks", JsonSchema.mapOf(CheckJson.schema()), "The checks by name.")
+                .optional(
+                        "shards",
+                        JsonSchema.listOf(ShardListJson.schema()).nullable(),
+                        "The shards of this node, unless the request has shards=false. Null if the list exceeds its"
+                                + " time or size limit, and warnings then says why.")
+                .field(
+                        "warnings",
+                        JsonSchema.listOf(JsonSchema.string()),
+                        "What else an operator should know, such as flaws in the host's reports.")
                 .named("Health");
     }
 
     static JsonSchema readySchema() {
+        JsonSchema problem = JsonSchema.object()
+                .field("reason", JsonSchema.string(), "One of the reasons, such as check:disk.")
+                .field("message", JsonSchema.string())
+                .optional("action", JsonSchema.string(), "What to do about it.")
+                .optional("link", JsonSchema.string(), "The URL of a page that the host offers for this problem.")
+                .named("NotReadyReason");
         return withProgress(JsonSchema.object(), "ready", "not_ready")
-                .field("checks", JsonSchema.mapOf(CheckJson.schema()))
+                .field("checks", JsonSchema.mapOf(CheckJson.schema()), "The checks by name.")
                 .field("warnings", JsonSchema.listOf(JsonSchema.string()))
                 .optional(
                         "problems",
-                        JsonSchema.listOf(JsonSchema.object()
-                                .field("reason", JsonSchema.string())
-                                .field("message", JsonSchema.string())
-                                .optional("action", JsonSchema.string())
-                                .optional("link", JsonSchema.string())
-                                .named("NotReadyReason")))
+                        JsonSchema.listOf(problem),
+                        "Explains each reason while the node is not ready. It needs read permission.")
                 .named("Readiness");
     }
 

@@ -12,6 +12,8 @@ final class HealthOpenApi {
     private static final String HEALTH_TAG = "health";
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
+    private static final String DRAIN =
+            "Returns 404 instead of 503 if draining is the only reason, for HAProxy's disable-on-404.";
 
     private HealthOpenApi() {}
 
@@ -21,7 +23,7 @@ final class HealthOpenApi {
 
     static Operation quick() {
         Operation quick = Operation.of(HEALTH_TAG)
-                .query("drain", JsonSchema.enumOf("404"), "Returns 404 instead of 503 if draining is the only reason.")
+                .query("drain", JsonSchema.enumOf("404"), DRAIN)
                 .responses(OK, "Traffic should go to this node.", Response.TEXT, JsonSchema.enumOf("OK"))
                 .responses(404, "With drain=404: the node drains.", Response.TEXT, JsonSchema.enumOf("UNAVAILABLE"))
                 .responses(
@@ -34,12 +36,15 @@ final class HealthOpenApi {
 
     static Operation health() {
         Operation health = Operation.of(HEALTH_TAG)
-                .query("shards", JsonSchema.enumOf("false"), "Omits the list of shards.")
+                .query(
+                        "shards",
+                        JsonSchema.enumOf("false"),
+                        "Omits the list of shards, which takes about 100 bytes per shard.")
                 .query("shard_status", JsonSchema.enumOf(ShardStatus.values()), "Lists only shards with this status.")
                 .query(
                         "shard_condition",
                         JsonSchema.enumOf(ShardCondition.values()),
-                        "Lists only shards in this condition. Each shard is in exactly one.")
+                        "Lists only shards in this condition. " + ShardCondition.MEANING)
                 .query("limit", JsonSchema.integer(0, Integer.MAX_VALUE), "The maximum number of shards.")
                 .query("after", JsonSchema.integer(-1, Integer.MAX_VALUE), "Lists only shards with a higher id.");
         Operation withResponses = withReport(
@@ -53,8 +58,7 @@ final class HealthOpenApi {
     }
 
     static Operation ready() {
-        Operation ready = Operation.of(HEALTH_TAG)
-                .query("drain", JsonSchema.enumOf("404"), "Returns 404 instead of 503 if draining is the only reason.");
+        Operation ready = Operation.of(HEALTH_TAG).query("drain", JsonSchema.enumOf("404"), DRAIN);
         Operation withResponses = withReport(
                 withReport(
                         withReport(ready, OK, "The node is ready.", HealthJson.readySchema()),
@@ -69,6 +73,7 @@ final class HealthOpenApi {
 
     static Operation startup() {
         return withWait(Operation.of(HEALTH_TAG)
+                .details("The node has started when every gate has been open once. Maintenance has no effect here.")
                 .responses(OK, "The node has started.", Response.JSON, HealthJson.startupSchema())
                 .responses(UNAVAILABLE, "The node is starting.", Response.JSON, HealthJson.startupSchema()));
     }
@@ -93,16 +98,27 @@ final class HealthOpenApi {
 
     private static Operation withSelection(Operation operation, JsonSchema json) {
         Operation withParameters = operation
-                .query("only", namesSchema(), "Evaluates only these checks.")
+                .query("only", namesSchema(), "Ignores all other checks. Gates and shards still count.")
                 .query("exclude", namesSchema(), "Ignores these checks.")
-                .query("verbose", JsonSchema.string(), "Returns text, with one line for each check.")
-                .query("degraded", JsonSchema.enumOf("429"), "Returns 429 instead of 200 if the node is degraded.");
+                .query(
+                        "verbose",
+                        JsonSchema.string(),
+                        "Returns one line of text for each check, like the Kubernetes API server.")
+                .query(
+                        "degraded",
+                        JsonSchema.enumOf("429"),
+                        "Returns 429 instead of 200 if the node is degraded, as Consul expects.");
         return withReport(withParameters, 429, "With degraded=429: the node is degraded.", json);
     }
 
     private static Operation withWait(Operation operation) {
         return operation
-                .header("Prefer", JsonSchema.string(), "wait=N waits up to N seconds (1 to 60) for a change.")
+                .header(
+                        "Prefer",
+                        JsonSchema.string(),
+                        "wait=N waits up to N seconds (1 to " + ProbeHandler.MAX_WAIT_SECONDS
+                                + ") until the probe's result changes or the node drains. A request with only or"
+                                + " exclude never waits.")
                 .header("If-None-Match", JsonSchema.string(), "The ETag of the last response, for Prefer: wait.")
                 .responses(304, "The health has not changed during the wait.");
     }

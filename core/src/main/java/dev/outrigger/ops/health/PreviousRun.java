@@ -39,16 +39,28 @@ public record PreviousRun(End ended, Optional<Instant> at, Optional<String> last
     }
 
     static JsonSchema schema() {
+        JsonSchema failure = JsonSchema.object()
+                .field("at", JsonSchema.time(), "When the node stopped being live.")
+                .field(
+                        "report",
+                        HealthJson.readySchema(),
+                        "The response of /ready at that moment, with the stack trace of a hung check.")
+                .named("LivenessFailure");
         return JsonSchema.object()
-                .field("ended", JsonSchema.enumOf(End.values()))
-                .field("at", JsonSchema.time().nullable())
+                .field(
+                        "ended",
+                        JsonSchema.enumOf(End.values()),
+                        "It is in_order after a normal shutdown, killed after a kill or a crash, and unknown if the"
+                                + " file that records this is damaged.")
+                .field(
+                        "at",
+                        JsonSchema.time().nullable(),
+                        "When the process ended, or was last seen running. Null if that is unknown.")
                 .field(
                         "last_liveness_failure",
-                        JsonSchema.object()
-                                .field("at", JsonSchema.time())
-                                .field("report", HealthJson.readySchema())
-                                .named("LivenessFailure")
-                                .nullable())
+                        failure.nullable(),
+                        "The last time that a liveness check failed in that process. Null if the process was always"
+                                + " live.")
                 .named("PreviousRun");
     }
 }

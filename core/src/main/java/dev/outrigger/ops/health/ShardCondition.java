@@ -13,6 +13,11 @@ enum ShardCondition {
     LEADERLESS(ShardStatus.HEALTHY),
     HEALTHY(ShardStatus.HEALTHY);
 
+    /** Explains the conditions in the OpenAPI document. */
+    static final String MEANING =
+            "Each shard is in exactly one: unavailable (and not recovering), recovering, degraded, leaderless (and"
+                    + " otherwise healthy) or healthy.";
+
     final ShardStatus status;
 
     ShardCondition(ShardStatus status) {

@@ -56,10 +56,23 @@ final class ShardCountsJson {
             conditions = conditions.field(condition.label(), JsonSchema.integer());
         }
         return JsonSchema.object()
-                .field("named", JsonSchema.bool())
-                .field("total", JsonSchema.integer())
-                .field("conditions", conditions)
-                .field("only_recovering", JsonSchema.bool())
+                .field(
+                        "named",
+                        JsonSchema.bool(),
+                        "True if the shards are known by their names. Otherwise they have ids that are the same on all"
+                                + " nodes.")
+                .field(
+                        "total",
+                        JsonSchema.integer(),
+                        "The number of shards of all nodes. If the shards are named, it counts those of this node.")
+                .field(
+                        "conditions",
+                        conditions,
+                        "How many of this node's shards are in each condition. " + ShardCondition.MEANING)
+                .field(
+                        "only_recovering",
+                        JsonSchema.bool(),
+                        "True if a recovery that has not stalled is this node's only fault.")
                 .named("StatusShards");
     }
 }

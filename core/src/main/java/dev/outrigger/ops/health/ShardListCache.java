@@ -35,7 +35,10 @@ final class ShardListCache {
 
     private static final Log LOG = Log.of("outrigger.health");
     static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+
+    /** How long a request for one page of the list waits for it. */
     static final Duration PAGE_TIMEOUT = Duration.ofSeconds(1);
+
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long the memory of a list is kept while no request needs it. */

@@ -279,21 +279,33 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
 
     /** The schema of one shard. */
     static JsonSchema schema() {
+        JsonSchema progress = JsonSchema.object()
+                .field("done", JsonSchema.integer(), "How much work is done, in a unit that the host chooses.")
+                .field("total", JsonSchema.integer().nullable(), "All work, in the same unit. Null if it is unknown.")
+                .named("ShardProgress");
         return JsonSchema.object()
                 .field("id", JsonSchema.integer())
                 .optional("name", JsonSchema.string())
-                .field("status", JsonSchema.enumOf(ShardStatus.values()))
-                .field("is_leader", JsonSchema.bool())
-                .field("raft_term", JsonSchema.integer().nullable())
-                .field("commit_index", JsonSchema.integer().nullable())
-                .field("last_applied", JsonSchema.integer().nullable())
-                .optional(
-                        "progress",
-                        JsonSchema.object()
-                                .field("done", JsonSchema.integer())
-                                .field("total", JsonSchema.integer().nullable())
-                                .named("ShardProgress"))
-                .optional("reason", JsonSchema.string())
+                .field(
+                        "status",
+                        JsonSchema.enumOf(ShardStatus.values()),
+                        "A degraded shard serves requests with restrictions. An unavailable one serves none, which"
+                                + " includes a shard that is recovering.")
+                .field("is_leader", JsonSchema.bool(), "Whether this node leads the shard.")
+                .field(
+                        "raft_term",
+                        JsonSchema.integer().nullable(),
+                        "The number of the shard's current leader election. Null if the host reports none.")
+                .field(
+                        "commit_index",
+                        JsonSchema.integer().nullable(),
+                        "The position of the last committed entry in the shard's log. Null if the host reports none.")
+                .field(
+                        "last_applied",
+                        JsonSchema.integer().nullable(),
+                        "The position of the last log entry that this node has applied. Null if the host reports none.")
+                .optional("progress", progress, "Present while the shard is recovering.")
+                .optional("reason", JsonSchema.string(), "The host's reason for the status. It needs read permission.")
                 .named("Shard");
     }
 }

@@ -114,41 +114,99 @@ public final class StatusRoute implements Handler {
     }
 
     private static Operation operation() {
-        String[] lifecycles = NodeStatus.lifecycles().toArray(new String[0]);
-        JsonSchema problem = MemberProblem.schema()
-                .field("member", JsonSchema.string().nullable())
-                .optional("cause", JsonSchema.string())
-                .named("StatusProblem");
         return Operation.of("status")
                 .responses(
                         200,
-                        "The status of the node and its cluster.",
+                        "The status of the node and its cluster, even if the node is unhealthy.",
                         Response.JSON,
-                        JsonSchema.object()
-                                .field("health", OverallStatus.schema())
-                                .field("message", JsonSchema.string())
-                                .field("auth_enabled", JsonSchema.bool())
-                                .field("swarm_mode", JsonSchema.bool())
-                                .field("secret_store", JsonSchema.object().field("stale", JsonSchema.bool()))
-                                .field("node_id", JsonSchema.string())
-                                .field("version", JsonSchema.string())
-                                .field("outrigger_version", JsonSchema.string())
-                                .field("uptime_seconds", JsonSchema.integer())
-                                .field("lifecycle", JsonSchema.enumOf(lifecycles))
-                                .field("cluster", ClusterHealthJson.schema().nullable())
-                                .field("ready", JsonSchema.bool())
-                                .field("may_write", JsonSchema.bool())
-                                .field(LibraryNames.FIELD, LibraryNames.schema())
-                                .optional("maintenance", JsonSchema.bool())
-                                .optional("headline", JsonSchema.string())
-                                .optional("problems", JsonSchema.listOf(problem))
-                                .optional("previous_run", PreviousRun.schema())
-                                .optional("shards", ShardCountsJson.schema())
-                                .field("short_message", JsonSchema.string())
-                                .field("live", JsonSchema.bool())
-                                .field("takes_traffic", JsonSchema.bool())
-                                .field("traffic_reasons", JsonSchema.listOf(JsonSchema.string()))
-                                .optional("traffic_message", JsonSchema.string())
-                                .named("Status"));
+                        withTraffic(withProblems(nodeSchema())).named("Status"));
+    }
+
+    private static JsonSchema nodeSchema() {
+        String[] lifecycles = NodeStatus.lifecycles().toArray(new String[0]);
+        JsonSchema secretStore = JsonSchema.object()
+                .field(
+                        "stale",
+                        JsonSchema.bool(),
+                        "True if the keystore cannot be read, so that the node's secrets may be outdated.");
+        return JsonSchema.object()
+                .field(
+                        "health",
+                        OverallStatus.schema(),
+                        "The first of these that applies to the node or its cluster. It is error if the shard provider"
+                                + " fails, a shard is available on no reachable member, or none of this node's shards"
+                                + " is available and not all of them are recovering. It is unhealthy or degraded as in"
+                                + " /health. It is unknown if a check or the shards have no result yet, or a member"
+                                + " does not report its health. Otherwise it is healthy.")
+                .field("message", JsonSchema.string())
+                .field("auth_enabled", JsonSchema.bool())
+                .field("swarm_mode", JsonSchema.bool(), "True for a single node, and false for one of several.")
+                .field("secret_store", secretStore)
+                .field("node_id", JsonSchema.string())
+                .field("version", JsonSchema.string(), "The version of the host's product.")
+                .field("outrigger_version", JsonSchema.string())
+                .field("uptime_seconds", JsonSchema.integer())
+                .field(
+                        "lifecycle",
+                        JsonSchema.enumOf(lifecycles),
+                        "A node is starting until each gate has been open once, and draining before it shuts down."
+                                + " With leave_failed, its removal from the cluster has failed, and POST"
+                                + " /cluster/leave can be sent again.")
+                .field(
+                        "cluster",
+                        ClusterHealthJson.schema().nullable(),
+                        "Null without a cluster, and until the cluster's state is known.")
+                .field("ready", JsonSchema.bool(), "Whether /ready returns 200.")
+                .field("may_write", JsonSchema.bool(), "Whether the caller has write permission.")
+                .field(
+                        LibraryNames.FIELD,
+                        LibraryNames.schema(),
+                        "Outrigger's checks, gates, status lines and routes that have another name here, because the"
+                                + " host uses the usual one.");
+    }
+
+    private static JsonSchema withProblems(JsonSchema status) {
+        JsonSchema problem = MemberProblem.schema()
+                .field(
+                        "member",
+                        JsonSchema.string().nullable(),
+                        "The member that has the problem. Null if it concerns the whole cluster.")
+                .optional("cause", JsonSchema.string(), "Why the member does not answer, if that is known.")
+                .named("StatusProblem");
+        return status.optional(
+                        "maintenance",
+                        JsonSchema.bool(),
+                        "Whether the node is in maintenance. Absent unless the host has enabled /admin/maintenance.")
+                .optional(
+                        "headline",
+                        JsonSchema.string(),
+                        "A notice to read before all else, such as that the node may have lost its data.")
+                .optional(
+                        "problems",
+                        JsonSchema.listOf(problem),
+                        "The problems anywhere in the cluster, with root causes first. It needs read permission.")
+                .optional(
+                        "previous_run",
+                        PreviousRun.schema(),
+                        "How the previous process ended. It needs read permission, and a host that calls runFile with"
+                                + " a directory that survives restarts.")
+                .optional("shards", ShardCountsJson.schema(), "Counts this node's shards. Absent if none are known.")
+                .field(
+                        "short_message",
+                        JsonSchema.string(),
+                        "What message adds to the other fields, such as maintenance and problems. It may be empty.");
+    }
+
+    private static JsonSchema withTraffic(JsonSchema status) {
+        return status.field("live", JsonSchema.bool(), "Whether /health returns 200.")
+                .field("takes_traffic", JsonSchema.bool(), "Whether /health/quick returns 200.")
+                .field(
+                        "traffic_reasons",
+                        JsonSchema.listOf(JsonSchema.string()),
+                        "Why /health/quick returns 503. These are reasons of /ready, or member_not_up or quick_shard.")
+                .optional(
+                        "traffic_message",
+                        JsonSchema.string(),
+                        "Explains traffic_reasons while there are any. It needs read permission.");
     }
 }

@@ -21,7 +21,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
-/** Runs the sidecar until the process ends. */
+/**
+ * Runs the sidecar until the process ends.
+ *
+ * <p>Under a security manager, the agent also runs without these permissions, but loses something:
+ * <ul>
+ *   <li>Without reading {@code /proc/sys/kernel/hostname}, the node may be named {@code localhost}, unless
+ *       {@code node-id} is set.
+ *   <li>Without reading {@code /proc/self/status}, all {@code process_*} series are missing.
+ *   <li>Without {@code accessClassInPackage.com.sun.management.internal}, the {@code process_*} series of CPU time and
+ *       file descriptors are missing.
+ *   <li>Without {@code ManagementPermission "monitor"}, the series of thread states, deadlocks and native memory are
+ *       missing.
+ *   <li>Without {@code shutdownHooks}, the node stays ready while the JVM shuts down.
+ *   <li>Without {@code getStackTrace}, a check or an MBean that hangs is reported without its stack.
+ * </ul>
+ */
 final class Agent {
 
     static final Logger LOG = new StandardErrorLogger("outrigger.agent");

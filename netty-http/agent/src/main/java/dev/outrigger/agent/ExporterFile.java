@@ -13,7 +13,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * What a file of jmx_exporter says, apart from {@code httpServer}. It accepts all that version 1.x accepts, and gives it the same meaning.
+ * What a file of jmx_exporter says, apart from {@code httpServer}. The keys of version 1.x have the same meaning here.
+ * A malformed key of a later version, such as {@code metricCustomizers}, makes the file bad, although 1.0.1 ignores it.
+ * Some files that the exporter refuses are accepted, such as an empty one.
  *
  * @param ruleCount how many rules the file lists
  * @param startDelay how long after the start the rules give no series

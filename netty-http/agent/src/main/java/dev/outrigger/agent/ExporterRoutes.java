@@ -16,6 +16,10 @@ import java.util.function.UnaryOperator;
 /**
  * Gives a sidecar the paths of jmx_exporter.
  *
+ * <p>Unlike the exporter, the agent answers 404 at unknown paths, also below {@code /metrics/}. It sends text to a
+ * client that prefers protobuf, refuses {@code POST}, and ignores {@code ?debug}. {@code name[]=x_count} selects only
+ * that sample.
+ *
  * @param metricsPaths all paths of the metrics. Another route at one of them moves below {@code /outrigger}
  * @param guard protects the metrics
  */

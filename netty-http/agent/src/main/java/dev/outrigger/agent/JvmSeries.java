@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The series {@code jvm_*} and {@code process_*} of jmx_exporter, from the collectors of client_java. They are registered one by one, since
  * {@code JvmMetrics} would create the platform's MBean server.
+ *
+ * <p>The help and the unit of some series differ from the exporter's, as do those of some {@code jmx_*} series. The
+ * series {@code jvm_threads_*} also count the threads of the agent.
  */
 final class JvmSeries {
 

@@ -58,7 +58,10 @@ public final class Launcher {
         }
     }
 
-    /** Checks a file of jmx_exporter, or prints the preset that the argument names, or else how to use the jar. */
+    /**
+     * Checks a file of jmx_exporter, or prints the preset that the argument names, or else how to use the jar. The
+     * check exits with 2 if the file is bad. It needs the key stores that the file names, and their passwords.
+     */
     public static void main(String[] arguments) {
         if (arguments.length == 0 || arguments[0].matches("-h|-{0,2}help")) {
             System.out.println(

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows what the platform's MBean server would have, without creating it: the host may still want to install its own, or its own log manager.
  * The JVM's MBeans come from {@link JvmMBeanServer}, and all others from the host's server as soon as it has one. For any thread.
+ *
+ * <p>The MBeans of {@code java.util.logging} therefore appear only once the platform's server exists.
  */
 final class PlatformMBeanView extends ReadOnlyMBeanServer {
 

@@ -18,6 +18,9 @@ import java.util.concurrent.Callable;
  * wait, and their snapshots leave room. So the host takes one snapshot at a time, and is asked for sizes only while a backup waits.
  *
  * <p>Safe for use by many threads. The host is never called under the lock of this object.
+ *
+ * <p>Backups that wait for their stores give up their snapshots if together they hold too much. A backup cannot do that
+ * while one of its requests hangs.
  */
 public final class SnapshotSpaceLimit {
 

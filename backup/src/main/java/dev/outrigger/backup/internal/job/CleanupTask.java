@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  * Removes the files of one deleted backup, or all expired backups at a location and what dead writers have left.
  *
  * <p>After a backup it looks only at the backups of this node's writer, since others may have a hundred thousand. Once a day it looks at all.
+ *
+ * <p>A cleanup runs at the start, on request, and after a failed backup has left files behind. It also follows each
+ * backup that is incremental, or whose location has a retention rule. No timer starts one.
  */
 public final class CleanupTask extends StoredBackupTask {
 

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  *
  * <p>It decides nothing. If a file is missing or fails, its reader asks the store itself, and finds the damage or waits for the end of the
  * outage. Readers check all hashes, and ask the throttle. Safe for use by many threads.
+ *
+ * <p>A batch has at most {@link #MAX_BATCH_BYTES}, or the heap divided by {@link #BATCHES_IN_HEAP} if that is less. At
+ * most two batches are in memory. A file whose read hangs holds up all tables of its batch.
  */
 public final class Prefetch {
 

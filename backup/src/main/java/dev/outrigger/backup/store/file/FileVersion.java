@@ -15,6 +15,10 @@ import java.util.function.Predicate;
 /**
  * The version of a regular file. Other files are not objects.
  *
+ * <p>The file system must keep modification times exactly. If the remote of an rclone mount stores only whole seconds,
+ * the time of a new file changes when rclone next reads it from there. A running backup can then fail, and the next
+ * incremental backup uploads that data again.
+ *
  * @param modified with nanoseconds, if the file system has them
  * @param key unique among the files of a device, or the same for all of them
  */

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the route of a request and calls its handler. The order of the checks is: address, path, authentication, method. Turns
  * everything that a handler throws into a response.
+ *
+ * <p>A 404 or 405 names a route with a similar path. If that route needs authentication, it is named only to an
+ * authenticated caller.
  */
 public record Dispatcher(EndpointTable endpointTable, AccessControl accessControl) {
 

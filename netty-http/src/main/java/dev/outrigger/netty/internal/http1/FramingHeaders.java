@@ -55,7 +55,10 @@ public final class FramingHeaders {
         return keepAlive;
     }
 
-    /** Returns whether {@code Host} is no valid host, but may be the name of a cluster, which Envoy sends there with its checks. */
+    /**
+     * Returns whether {@code Host} is no valid host, but may be the name of a cluster, which Envoy sends there with its
+     * checks. Such a name has a {@code |}, a {@code /} or a misplaced {@code :}, as in {@code outbound|6001||kv}.
+     */
     public boolean hasClusterNameAsHost() {
         return clusterNameAsHost;
     }

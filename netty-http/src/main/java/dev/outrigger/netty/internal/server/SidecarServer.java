@@ -98,6 +98,7 @@ public final class SidecarServer {
     public static List<Class<?>> classesOfARequest() {
         return List.of(
                 AccessEvent.class,
+                ArrayBodyWriter.class,
                 CallerInfo.class,
                 ClientStats.class,
                 ConnectionCloser.class,

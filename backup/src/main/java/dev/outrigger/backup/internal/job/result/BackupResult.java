@@ -90,21 +90,39 @@ public record BackupResult(
         JsonSchema table = JsonSchema.object()
                 .field("name", JsonSchema.string())
                 .field("status", JsonSchema.enumOf(TableStatus.values()))
-                .field("error", JsonSchema.string().nullable());
+                .field("error", JsonSchema.string().nullable(), "Why the table has failed. Otherwise null.");
         JsonSchema result = JsonSchema.object()
                 .field("backup_id", JsonSchema.string())
-                .field("job_id", JsonSchema.string())
+                .field(
+                        "job_id",
+                        JsonSchema.string(),
+                        "The job that makes the backup. In a 202 response, the header Location has its path.")
                 .field("tables", JsonSchema.listOf(table))
-                .field("status", JsonSchema.enumOf("completed", "partial", "failed", "running"))
-                .optional("omitted", JsonSchema.integer(1, Integer.MAX_VALUE))
-                .optional("error", JsonSchema.string())
-                .optional("size_bytes", JsonSchema.integer())
-                .optional("added_bytes", JsonSchema.integer())
-                .optional("series", JsonSchema.string());
+                .field(
+                        "status",
+                        JsonSchema.enumOf("completed", "partial", "failed", "running"),
+                        "It is completed if all tables are backed up, partial if some have failed, and failed if there"
+                                + " is no backup.")
+                .optional(
+                        "omitted",
+                        JsonSchema.integer(1, Integer.MAX_VALUE),
+                        "The number of tables for which the list has no room. Failed tables are listed first.")
+                .optional("error", JsonSchema.string(), "Why the backup has failed, if no table has the reason.")
+                .optional(
+                        "size_bytes",
+                        JsonSchema.integer(),
+                        "What a restore downloads. Only an incremental backup has this field.")
+                .optional("added_bytes", JsonSchema.integer(), "The part of size_bytes that this backup has written.")
+                .optional(
+                        "series",
+                        JsonSchema.string(),
+                        "The series of an incremental backup. The backups of a series share the data that has not"
+                                + " changed.");
         for (BackupStatistic statistic : BackupStatistic.values()) {
-            result = result.optional(statistic.field(), JsonSchema.integer());
+            result = result.optional(statistic.field(), JsonSchema.integer(), statistic.description());
         }
-        return result.optional("locked_until", JsonSchema.time())
+        return result.optional(
+                        "locked_until", JsonSchema.time(), "Until when the bucket's Object Lock protects the backup.")
                 .optional("warnings", JsonSchema.listOf(JsonSchema.string()))
                 .named("BackupOutcome");
     }

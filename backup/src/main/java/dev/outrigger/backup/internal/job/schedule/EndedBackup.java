@@ -38,10 +38,13 @@ public record EndedBackup(TaskId job, Instant at, String location, boolean allTa
 
     enum Kind {
         COMPLETE("is complete"),
+        /** No backup was made. */
         FAILED("failed"),
+        /** Some tables are missing from the backup. */
         PARTIAL("is partial"),
         /** Has failed after it had waited, or has never begun. */
         GIVEN_UP("was given up"),
+        /** An operator has canceled a scheduled backup. */
         CANCELED("was canceled");
 
         private final String words;

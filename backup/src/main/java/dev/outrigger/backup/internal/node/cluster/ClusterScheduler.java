@@ -13,8 +13,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The schedule that the members of a cluster share. The first member that records a planned time does the work. Uses the
- * plan store, under names that are not restores, because it needs the same compare-and-set. Safe for use by many threads.
+ * The schedule that the members of a cluster share. The first member that records a planned time does the work. If it
+ * dies, the others wait for the next planned time. Uses the plan store, under names that are not restores, because it needs the same
+ * compare-and-set. Safe for use by many threads.
  */
 final class ClusterScheduler extends BackupScheduler {
 

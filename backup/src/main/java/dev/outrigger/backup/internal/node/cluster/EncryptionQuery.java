@@ -26,14 +26,16 @@ final class EncryptionQuery {
 
     static final String FIELD = "encryption_only";
 
+    private static final JsonSchema BACKUP =
+            JsonSchema.object().field("backup_id", JsonSchema.string()).field("location", JsonSchema.string());
+
     static final JsonSchema ANSWER = JsonSchema.object()
-            .field("has_recipients", JsonSchema.bool())
+            .field("has_recipients", JsonSchema.bool(), "Whether the member encrypts its backups.")
             .field(
                     "restored",
-                    JsonSchema.object()
-                            .field("backup_id", JsonSchema.string())
-                            .field("location", JsonSchema.string())
-                            .nullable());
+                    BACKUP.nullable(),
+                    "The backup that the member has restored last. Null if there is none, or it has made a backup"
+                            + " since.");
 
     private static final String PLACEHOLDER = "encryption-query";
 

@@ -24,32 +24,29 @@ import java.util.function.Supplier;
  */
 final class ShardBackupRoutes {
 
+    private static final JsonSchema REQUEST = JsonSchema.object()
+            .field("order_id", JsonSchema.string(), "Identifies the request. A renewal repeats it.")
+            .field("backup_id", JsonSchema.string())
+            .field("location", JsonSchema.string())
+            .field("token", JsonSchema.string(), "The token in the backup's lock file, or the id of the test restore.")
+            .field("run", JsonSchema.string(), "The coordinator's attempt, as the lock file names it.")
+            .field("created_at", JsonSchema.string(), "When the backup was requested.")
+            .field("table", JsonSchema.string())
+            .field("shards", JsonSchema.listOf(JsonSchema.integer(0, Integer.MAX_VALUE)), "The ids of the shards.")
+            .optional("suffix", JsonSchema.string(), "The suffix of the names of the files to write.")
+            .optional("recipients", JsonSchema.listOf(JsonSchema.string()), "The public keys to encrypt the files to.")
+            .optional("rehearsal", JsonSchema.bool(), "True to run a test restore of the shards instead.")
+            .optional(EncryptionQuery.FIELD, JsonSchema.bool(), "True to ask only whether the member encrypts.");
+
     private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
-            .details(
-                    "The coordinator of a cluster backup calls this route. A repeated order_id returns the same job and"
-                            + " renews it. The result of the job has the manifest entry of each shard.")
-            .requestBody(JsonSchema.object()
-                    .field("order_id", JsonSchema.string())
-                    .field("backup_id", JsonSchema.string())
-                    .field("location", JsonSchema.string())
-                    .field("token", JsonSchema.string())
-                    .field("run", JsonSchema.string())
-                    .field("created_at", JsonSchema.string())
-                    .field("table", JsonSchema.string())
-                    .field("shards", JsonSchema.listOf(JsonSchema.integer(0, Integer.MAX_VALUE)))
-                    .optional("suffix", JsonSchema.string())
-                    .optional("recipients", JsonSchema.listOf(JsonSchema.string()))
-                    .optional("rehearsal", JsonSchema.bool())
-                    .optional(EncryptionQuery.FIELD, JsonSchema.bool()))
-            .responses(
-                    200,
-                    "With encryption_only, the member starts no job. has_recipients tells whether it encrypts."
-                            + " restored names the backup that it restored last, or is null if it has made a backup since.",
-                    Response.JSON,
-                    EncryptionQuery.ANSWER)
+            .details("The coordinator of a cluster backup calls this route, so do not call it yourself. A repeated"
+                    + " order_id returns the same job and renews it. The result of the job has the manifest"
+                    + " entry of each shard.")
+            .requestBody(REQUEST)
+            .responses(200, "With encryption_only, the member starts no job.", Response.JSON, EncryptionQuery.ANSWER)
             .responses(
                     202,
-                    "A job writes the requested shards that this member leads, or runs a test restore of them if rehearsal is true.",
+                    "A job writes the requested shards that this member leads, or runs a test restore of them.",
                     Response.JSON,
                     JsonSchema.object()
                             .field("backup_id", JsonSchema.string())

@@ -20,6 +20,9 @@ import java.util.function.Predicate;
  * Keeps a member from writing files for a coordinator that does not expect them any more. The coordinator's lock names the files of a member. The
  * member checks the lock immediately before it commits an archive, and the manifest afterwards. If the backup was committed or aborted in between,
  * the member removes its file. Safe for use by many threads.
+ *
+ * <p>If a paused coordinator resumes and overwrites the lock, the members refuse the requests of the newer coordinator.
+ * That one fails its current table, and writes the lock again.
  */
 final class ShardWriteFence {
 

@@ -37,23 +37,34 @@ public final class BackupRoutes {
     private static final JsonSchema OUTCOME = BackupResult.schema();
 
     private static final JsonSchema REQUEST = JsonSchema.object()
-            .optional("backup_id", JsonSchema.string())
-            .optional("location", JsonSchema.string())
-            .optional("table_names", JsonSchema.listOf(JsonSchema.string()))
-            .optional("rule", JsonSchema.string());
+            .optional(
+                    "backup_id",
+                    JsonSchema.string(),
+                    "Letters, digits, dots, underscores and hyphens, beginning with a letter or digit. It must not"
+                            + " contain two dots in a row, equal cluster or end in -cluster. The default is a new id"
+                            + " such as manual-20261130T091500Z-6f0c2a9d, so give an id if a repeated request must not"
+                            + " make a second backup.")
+            .optional("location", JsonSchema.string(), "Where to store the backup. " + RequestDefaults.OF_LOCATION)
+            .optional(
+                    "table_names",
+                    JsonSchema.listOf(JsonSchema.string()),
+                    "The tables to back up. The default is all tables.")
+            .optional(
+                    "rule",
+                    JsonSchema.string(),
+                    "The retention rule that may delete this backup, normally the one named default. Without it, the"
+                            + " backup stays until an operator deletes it.");
 
     private static final Operation OPERATION = Operation.of(TAG)
-            .details("The body {} backs up all tables under a new id. " + RequestDefaults.OF_LOCATION
-                    + " The job continues if the client disconnects. If the request names a retention rule, that rule may"
-                    + " delete the backup later. Otherwise it stays until an operator deletes it.")
-            .query("wait", JsonSchema.integer(0, 3600), "Seconds to wait for the end of the job. Default: 600.")
+            .details("The body {} backs up all tables under a new id. The job continues if the client disconnects.")
+            .query(
+                    "wait",
+                    JsonSchema.integer(0, JobResponse.MAX_WAIT_SECONDS),
+                    "Seconds to wait for the end of the job before responding with 202. A duration such as 5m works"
+                            + " too. Default: " + JobResponse.DEFAULT_WAIT_SECONDS + ".")
             .header("Prefer", JsonSchema.string(), "respond-async is the same as wait=0.")
             .requestBody(REQUEST)
-            .responses(
-                    200,
-                    "The backup exists, with all tables or some. omitted counts tables that this response does not list.",
-                    Response.JSON,
-                    OUTCOME)
+            .responses(200, "The backup exists, with all tables or some.", Response.JSON, OUTCOME)
             .responses(202, "The backup is still running.", Response.JSON, OUTCOME)
             .responses(500, "All tables failed, and there is no backup.", Response.JSON, OUTCOME)
             .error(400, "The request is malformed.")

@@ -51,7 +51,7 @@ public final class ChangedFileRoutes {
                     "The records of the table are removed, and retention rules may delete the backups that they kept.")
             .error(400, "The table, the writer or the location is malformed, or the version is missing.")
             .error(404, "The table has no record.")
-            .error(409, "The records have another version.");
+            .error(409, "The records have another version, for example because one was added since they were listed.");
 
     private final JobServices services;
     private final RequestDefaults defaults;

@@ -20,30 +20,45 @@ import java.util.Optional;
 /** The response that lists change records. */
 final class ChangedFilesJson {
 
+    static final int MAX_KEPT = 100;
+
+    private static final JsonSchema CHANGE = JsonSchema.object()
+            .field("shard", JsonSchema.integer(), "The id of the shard that has the files.")
+            .field("count", JsonSchema.integer(), "How many files have changed. It can be more than files lists.")
+            .field(
+                    "files",
+                    JsonSchema.listOf(JsonSchema.string()),
+                    "The paths of the files. It is empty if backups are encrypted and this node lacks the private key.")
+            .field(
+                    "earlier_backup",
+                    JsonSchema.string(),
+                    "The last backup that stored the files as they were. It may have failed or be gone.")
+            .field("found_by", JsonSchema.string(), "The backup that has read the new content.")
+            .field("node", JsonSchema.string(), "The node whose disk has the files.")
+            .field("time", JsonSchema.time(), "When the change was found.");
+
+    private static final JsonSchema RECORD = JsonSchema.object()
+            .field("name", JsonSchema.string(), "The name of the record's file at the location.")
+            .field("table", JsonSchema.string())
+            .field(
+                    "version",
+                    JsonSchema.string(),
+                    "Changes whenever a record of the table is added or removed. The request that removes the records"
+                            + " needs it.")
+            .field(
+                    "kept_backups",
+                    JsonSchema.listOf(JsonSchema.string()).nullable(),
+                    "Up to " + MAX_KEPT
+                            + " backups that no retention rule deletes because of this record, newest first. Null if a"
+                            + " manifest of the writer is unreadable.")
+            .field("change", CHANGE.nullable(), "What has changed. Null if the record cannot be read.");
+
     static final JsonSchema SCHEMA = JsonSchema.object()
             .field(
                     "records",
-                    JsonSchema.listOf(JsonSchema.object()
-                            .field("name", JsonSchema.string())
-                            .field("table", JsonSchema.string())
-                            .field("version", JsonSchema.string())
-                            .field(
-                                    "kept_backups",
-                                    JsonSchema.listOf(JsonSchema.string()).nullable())
-                            .field(
-                                    "change",
-                                    JsonSchema.object()
-                                            .field("shard", JsonSchema.integer())
-                                            .field("count", JsonSchema.integer())
-                                            .field("files", JsonSchema.listOf(JsonSchema.string()))
-                                            .field("earlier_backup", JsonSchema.string())
-                                            .field("found_by", JsonSchema.string())
-                                            .field("node", JsonSchema.string())
-                                            .field("time", JsonSchema.time())
-                                            .nullable())))
-            .field("next", JsonSchema.string().nullable());
-
-    static final int MAX_KEPT = 100;
+                    JsonSchema.listOf(RECORD),
+                    "Up to " + ChangeRecords.MAX_READ + " records of immutable files that have changed.")
+            .field("next", JsonSchema.string().nullable(), "The cursor of the next page. Null on the last page.");
 
     private record Listed(TableChangeRecords table, ChangeRecordName name, String file) {}
 

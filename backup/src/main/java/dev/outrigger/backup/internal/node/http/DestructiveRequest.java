@@ -33,9 +33,13 @@ record DestructiveRequest(List<String> dryRuns, List<String> warnings) {
 
     static final JsonSchema WARNINGS = JsonSchema.listOf(JsonSchema.string());
 
+    /** Describes the field {@code warnings}. */
+    static final String IGNORED = "The unknown names in the request, which the node has ignored.";
+
     /** Describes the response with the status 400. */
     static final String REFUSED =
-            "The request is malformed, a name is misspelt or misplaced, or two values of dry_run differ.";
+            "The request is malformed, or two values of dry_run differ. A name is also refused if it resembles a known"
+                    + " one, such as dryRun, or stands in the query instead of the body or the other way round.";
 
     private static final String TABLE_NAMES = "table_names";
 

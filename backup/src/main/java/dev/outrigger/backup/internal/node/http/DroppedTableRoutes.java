@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.DroppedTableService;
 import dev.outrigger.backup.spi.TableName;
@@ -37,13 +38,20 @@ public final class DroppedTableRoutes {
     private static final Operation PUT = AT_LOCATION
             .responses(
                     200,
-                    "Retention rules may delete the copies of the table in these backups. At most 500 are listed.",
+                    "Retention rules may delete the copies of the table.",
                     Response.JSON,
                     JsonSchema.object()
                             .field("table", JsonSchema.string())
                             .field("writer", JsonSchema.string())
-                            .field("backups", JsonSchema.listOf(JsonSchema.string()))
-                            .field("retention", JsonSchema.string()))
+                            .field(
+                                    "backups",
+                                    JsonSchema.listOf(JsonSchema.string()),
+                                    "The ids of up to " + BackupId.MAX_LISTED
+                                            + " backups that have a copy of the table.")
+                            .field(
+                                    "retention",
+                                    JsonSchema.string(),
+                                    "Says in words what may now happen to these copies."))
             .error(404, "No backup of the writer has the table.")
             .error(409, "The table exists.")
             .error(422, "A manifest of the writer is damaged, or the host cannot tell whether the table exists.");

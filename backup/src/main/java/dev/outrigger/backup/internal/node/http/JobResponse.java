@@ -36,7 +36,10 @@ import java.util.stream.Stream;
  */
 public final class JobResponse {
 
-    private static final int DEFAULT_WAIT_SECONDS = 600;
+    /** Describes the field {@code job_id} of a response with the status 202. */
+    static final String JOB_ID = "The job that does the work. The header Location has its path.";
+
+    static final int DEFAULT_WAIT_SECONDS = 600;
     static final int MAX_WAIT_SECONDS = 3600;
     private static final Problem STARTING = Problem.busy(
             "The node is starting, and takes no jobs yet. Try again in a few seconds.", ErrorMapping.RETRY_SECONDS);

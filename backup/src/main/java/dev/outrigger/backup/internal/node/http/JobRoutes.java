@@ -44,7 +44,7 @@ import java.util.regex.Pattern;
  */
 public final class JobRoutes {
 
-    private static final int DEFAULT_LIMIT = 100;
+    static final int DEFAULT_LIMIT = 100;
     static final int MAX_LIMIT = 1_000;
     private static final Pattern EVENT_ID = Pattern.compile("[0-9]{1,18}");
 

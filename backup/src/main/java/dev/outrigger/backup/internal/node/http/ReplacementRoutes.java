@@ -27,34 +27,58 @@ import java.util.function.Supplier;
  */
 public final class ReplacementRoutes {
 
+    private static final JsonSchema BACKUP = JsonSchema.object()
+            .field("writer", JsonSchema.string().nullable(), "Null for a backup of Outrigger 0.1.0.")
+            .field("backup_id", JsonSchema.string())
+            .field("location", JsonSchema.string())
+            .field("timestamp", JsonSchema.time(), CatalogSchemas.TIMESTAMP)
+            .field("size_bytes", JsonSchema.integer(), "What a restore downloads.")
+            .field("tables", JsonSchema.listOf(JsonSchema.string()));
+
     static final JsonSchema NOTICE = JsonSchema.object()
             .field("message", JsonSchema.string())
-            .field("since", JsonSchema.time())
+            .field(
+                    "since",
+                    JsonSchema.time(),
+                    "When the node started with new data, or the time of the newest backup of other data if new_data"
+                            + " is false. If the notice is only about lost shards, it is when the cluster noticed the"
+                            + " loss.")
             .field(
                     "backups",
-                    JsonSchema.listOf(JsonSchema.object()
-                            .field("writer", JsonSchema.string().nullable())
-                            .field("backup_id", JsonSchema.string())
-                            .field("location", JsonSchema.string())
-                            .field("timestamp", JsonSchema.time())
-                            .field("size_bytes", JsonSchema.integer())
-                            .field("tables", JsonSchema.listOf(JsonSchema.string()))))
-            .field("more_writers", JsonSchema.integer())
-            .field("unreadable", JsonSchema.integer())
-            .field("new_data", JsonSchema.bool())
-            .optional("lost_tables", JsonSchema.listOf(JsonSchema.string()));
+                    JsonSchema.listOf(BACKUP),
+                    "Up to " + ReplacementNotice.MAX_BACKUPS + " backups that the node suggests for a restore.")
+            .field("more_writers", JsonSchema.integer(), "The number of writers that backups leaves out.")
+            .field(
+                    "unreadable",
+                    JsonSchema.integer(),
+                    "The number of manifests that are damaged or signed with another key.")
+            .field(
+                    "new_data",
+                    JsonSchema.bool(),
+                    "True if the node has started with a new state directory or an emptied data directory, or if the"
+                            + " notice is only about lost shards. False if other data has been backed up under this"
+                            + " node's writer.")
+            .optional(
+                    "lost_tables",
+                    JsonSchema.listOf(JsonSchema.string()),
+                    "The tables of which the cluster has lost shards.");
+
+    private static final String FOR_MEMBERS = "Only the other members of a cluster read this field.";
 
     private static final Operation GET = Operation.of(BackupRoutes.TAG)
             .responses(
                     200,
-                    "The replacement notice, or null. The fields state and new_member are for the other members of a cluster.",
+                    "The replacement notice, if there is one.",
                     Response.JSON,
                     JsonSchema.object()
-                            .field("replacement", NOTICE.nullable())
-                            .field("state", JsonSchema.any())
-                            .optional("new_member", JsonSchema.any()));
+                            .field("replacement", NOTICE.nullable(), "Null if the node has no replacement notice.")
+                            .field("state", JsonSchema.any(), FOR_MEMBERS)
+                            .optional("new_member", JsonSchema.any(), FOR_MEMBERS));
 
     private static final Operation DELETE = Operation.of(BackupRoutes.TAG)
+            .details("Dismisses the notice on all members. If the request fails because a location is unavailable, the"
+                    + " node finishes it later. If the error says that the notice is not dismissed, send the"
+                    + " request again.")
             .responses(
                     204,
                     "The replacement notice is dismissed, and retention rules may delete the older backups of this node's writer.")

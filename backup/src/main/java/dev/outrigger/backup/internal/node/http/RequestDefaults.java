@@ -25,7 +25,9 @@ public final class RequestDefaults {
 
     /** Describes the default for OpenAPI. */
     static final String OF_LOCATION =
-            "The location defaults to that of the node's only policy, or to its only root if it has no policy.";
+            "The location defaults to that of the node's only policy, or to its only root if it has no policy. If"
+                    + " there are several, the request fails with 400 and lists them. A default applies only to a"
+                    + " request without unknown or misplaced names, and a null or empty value is refused.";
 
     private static final String LOCATION = "location";
     private static final int MAX_NAME_CHARS = 100;

@@ -30,44 +30,88 @@ import java.util.OptionalLong;
 public final class RestoreRoutes {
 
     private static final JsonSchema TABLE = JsonSchema.object()
-            .field("name", JsonSchema.string())
-            .field("status", JsonSchema.enumOf("triggered", "skipped", "failed"))
-            .field("error", JsonSchema.string().nullable())
-            .optional("replaces", JsonSchema.bool());
+            .field("name", JsonSchema.string(), "The name that the table has after the restore.")
+            .field(
+                    "status",
+                    JsonSchema.enumOf("triggered", "skipped", "failed"),
+                    "It is triggered if the table is to be restored, and skipped if it stays as it is.")
+            .field("error", JsonSchema.string().nullable(), "Why the table cannot be restored. Otherwise null.")
+            .optional(
+                    "replaces",
+                    JsonSchema.bool(),
+                    "In a dry run, whether the restore would replace an existing table.");
 
     static final JsonSchema OUTCOME = JsonSchema.object()
-            .field("job_id", JsonSchema.string().nullable())
+            .field(
+                    "job_id",
+                    JsonSchema.string().nullable(),
+                    JobResponse.JOB_ID + " Null for a dry run that needs no job.")
             .field("tables", JsonSchema.listOf(TABLE))
-            .field("status", JsonSchema.enumOf("triggered", "checked"))
-            .optional("omitted", JsonSchema.integer(1, Integer.MAX_VALUE))
-            .optional("download_bytes", JsonSchema.integer())
-            .optional("restored_bytes", JsonSchema.integer())
-            .optional("usable_bytes", JsonSchema.integer().nullable())
-            .optional("estimated_seconds", JsonSchema.integer().nullable())
-            .optional("warnings", DestructiveRequest.WARNINGS)
+            .field(
+                    "status",
+                    JsonSchema.enumOf("triggered", "checked"),
+                    "It is triggered if a job has started, and checked after a dry run without a job.")
+            .optional(
+                    "omitted",
+                    JsonSchema.integer(1, Integer.MAX_VALUE),
+                    "The number of tables for which the list has no room.")
+            .optional("download_bytes", JsonSchema.integer(), "In a dry run, how much the restore would download.")
+            .optional("restored_bytes", JsonSchema.integer(), "In a dry run, the size of the tables after unpacking.")
+            .optional(
+                    "usable_bytes",
+                    JsonSchema.integer().nullable(),
+                    "In a dry run, the free space for the tables. Null if it is unknown.")
+            .optional(
+                    "estimated_seconds",
+                    JsonSchema.integer().nullable(),
+                    "In a dry run, how long the restore would take. Null until this process has measured a comparable"
+                            + " job, and if the restore would have to wait.")
+            .optional(
+                    "warnings",
+                    DestructiveRequest.WARNINGS,
+                    "Names a backup or member that the restore must wait for, the files that backups leave out and"
+                            + " that would be deleted with a replaced table, and the unknown names that the node has"
+                            + " ignored.")
             .named("RestoreOrdered");
 
     private static final JsonSchema DRY_RUN = JsonSchema.enumOf("files", "metadata", "data", "true", "false");
 
     private static final JsonSchema REQUEST = JsonSchema.object()
             .field("backup_id", JsonSchema.string())
-            .optional("location", JsonSchema.string())
-            .optional("table_names", JsonSchema.listOf(JsonSchema.string()))
-            .optional("restore_mode", JsonSchema.enumOf(RestoreMode.values()))
-            .optional("rename", JsonSchema.mapOf(JsonSchema.string()))
-            .optional("dry_run", JsonSchema.anyOf(JsonSchema.bool(), DRY_RUN));
+            .optional("location", JsonSchema.string(), "Where the backup is. " + RequestDefaults.OF_LOCATION)
+            .optional(
+                    "table_names",
+                    JsonSchema.listOf(JsonSchema.string()),
+                    "The tables to restore. The default is all tables in the backup. An empty list is refused with"
+                            + " overwrite.")
+            .optional(
+                    "restore_mode",
+                    JsonSchema.enumOf(RestoreMode.values()),
+                    "What to do if a table exists: fail_if_exists (the default) rejects the whole request,"
+                            + " skip_if_exists keeps the table, and overwrite replaces it.")
+            .optional(
+                    "rename",
+                    JsonSchema.mapOf(JsonSchema.string()),
+                    "New table names by their names in the backup. restore_mode applies to the new name. This does not"
+                            + " select tables: without table_names, all other tables are restored under their own"
+                            + " names, and overwrite replaces their live data.")
+            .optional(
+                    "dry_run",
+                    JsonSchema.anyOf(JsonSchema.bool(), DRY_RUN),
+                    "The same as the query parameter dry_run.");
 
     private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
             .query(
                     "dry_run",
                     DRY_RUN,
-                    "Restores nothing. Checks the files, also the metadata, or all data. true means metadata.")
+                    "Restores nothing, and reports what the restore would do. files checks the sizes of the files, and"
+                            + " metadata or true also checks the tables' metadata. data reads every byte, in a"
+                            + " verification job.")
             .requestBody(REQUEST)
-            .details(
-                    RequestDefaults.OF_LOCATION
-                            + " A dry run also reports which tables the restore would replace on this node, the size of the download, and the"
-                            + " estimated duration. In a cluster, warnings name the members that the restore would wait for."
-                            + " Warnings also name the files that backups leave out and that the restore would delete with the replaced table.")
+            .details("Checks the backup and starts a job. The job's result has the status completed or partial, and"
+                    + " lists the tables, each with the status completed, skipped or failed and an error."
+                    + " Damage that is found during the download fails only the affected table. The backup"
+                    + " cannot be deleted during the restore, unless the location is read-only to this node.")
             .responses(200, "The dry run found no problem.", Response.JSON, OUTCOME)
             .responses(202, "The job is accepted.", Response.JSON, OUTCOME)
             .error(400, DestructiveRequest.REFUSED + " This status is also returned if a table is not in the backup.")
@@ -76,7 +120,8 @@ public final class RestoreRoutes {
             .error(409, "A table exists or is in use, or the backup is being deleted, or is archived.")
             .error(
                     422,
-                    "The backup is damaged, has another signature, another product or a newer format, or the node lacks its key.")
+                    "Nothing is restored, because a file is missing or has the wrong size, the backup is damaged, has"
+                            + " another signature, another product or a newer format, or the node lacks its key.")
             .error(502, BackupRoutes.STORE_REFUSES)
             .error(503, BackupRoutes.NO_STORE)
             .error(507, "There is not enough free space for the restore.");

@@ -40,8 +40,9 @@ public final class RetentionRoute {
 
     private static final int MAX_NAME_CHARS = 100;
 
-    private static final JsonSchema BACKUP =
-            JsonSchema.object().field("backup_id", JsonSchema.string()).field("timestamp", JsonSchema.time());
+    private static final JsonSchema BACKUP = JsonSchema.object()
+            .field("backup_id", JsonSchema.string())
+            .field("timestamp", JsonSchema.time(), CatalogSchemas.TIMESTAMP);
 
     private static final Operation OPERATION = operation();
 
@@ -79,24 +80,15 @@ public final class RetentionRoute {
                 .details(
                         "Deletes and records nothing. Each value replaces that of the running node, and none removes it. "
                                 + RequestDefaults.OF_LOCATION)
-                .query("location", JsonSchema.string(), "The location of the backups.");
+                .query(
+                        "location",
+                        JsonSchema.string(),
+                        "The location of the backups. If the node has policies, the location must have one.");
         for (KeepSetting setting : KeepSetting.values()) {
             operation = operation.query(parameter(setting), JsonSchema.string(), "A value of " + setting.key() + ".");
         }
         return operation
-                .responses(
-                        200,
-                        "The backups of this node's writer, newest first. Each list has at most " + MAX_LISTED
-                                + ". settings is null if no rule remains.",
-                        Response.JSON,
-                        JsonSchema.object()
-                                .field("message", JsonSchema.string())
-                                .field("location", JsonSchema.string())
-                                .field("settings", JsonSchema.string().nullable())
-                                .field("delete_count", JsonSchema.integer())
-                                .field("keep_count", JsonSchema.integer())
-                                .field("delete", JsonSchema.listOf(BACKUP))
-                                .field("keep", JsonSchema.listOf(BACKUP.field("reason", JsonSchema.string()))))
+                .responses(200, "What would become of the backups of this node's writer.", Response.JSON, schema())
                 .error(
                         400,
                         "A parameter is unknown or repeated, the node would not start with its value, or only other locations have a policy.")
@@ -104,6 +96,29 @@ public final class RetentionRoute {
                 .error(422, "No rule would delete a backup, since a manifest or the recorded settings are unreadable.")
                 .error(502, BackupRoutes.STORE_REFUSES)
                 .error(503, BackupRoutes.NO_STORE);
+    }
+
+    private static JsonSchema schema() {
+        JsonSchema kept = BACKUP.field("reason", JsonSchema.string(), "Why the backup would stay.");
+        return JsonSchema.object()
+                .field("message", JsonSchema.string())
+                .field("location", JsonSchema.string())
+                .field(
+                        "settings",
+                        JsonSchema.string().nullable(),
+                        "The settings of the previewed retention rule. Null if no rule remains.")
+                .field("delete_count", JsonSchema.integer(), "The number of all backups that would be deleted.")
+                .field("keep_count", JsonSchema.integer(), "The number of all backups that would stay.")
+                .field(
+                        "delete",
+                        JsonSchema.listOf(BACKUP),
+                        "Up to " + MAX_LISTED
+                                + " backups that would be deleted, newest first. One that a restore is using may be"
+                                + " listed, but stays until the restore has ended.")
+                .field(
+                        "keep",
+                        JsonSchema.listOf(kept),
+                        "Up to " + MAX_LISTED + " backups that would stay, newest first.");
     }
 
     /** Returns {@code keep_last} for {@code backup-keep-last}. */

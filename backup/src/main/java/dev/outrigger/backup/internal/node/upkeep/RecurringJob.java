@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * An upkeep job that recurs at one location. Decides from the stored job records whether it keeps failing, so a restart changes nothing. Repeated
  * failures often show long before the job is overdue, and retention has no deadline at all.
  *
+ * <p>In a cluster, each member reports its own failures of a scheduled job until that job succeeds on any member.
+ *
  * @param name for people
  * @param failures how many in a row are a problem
  * @param scheduled empty for retention

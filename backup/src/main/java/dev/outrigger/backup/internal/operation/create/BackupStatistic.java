@@ -42,4 +42,11 @@ public enum BackupStatistic {
     public String field() {
         return name().toLowerCase(Locale.ROOT);
     }
+
+    /** Describes the field for OpenAPI. */
+    public String description() {
+        return switch (this) {
+            case READ_BYTES -> "How much an incremental backup has read from the host's files.";
+        };
+    }
 }

@@ -21,7 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The additional steps of an attempt at an incremental backup. They do nothing for a full backup. Used by one thread. */
+/**
+ * The additional steps of an attempt at an incremental backup. They do nothing for a full backup. Used by one thread.
+ *
+ * <p>A later backup of a single node sends at most 36 requests, at any position in its series. Each shard adds four,
+ * each table two, and each further piece or page of a listing one. A cluster adds three for each shard, and the
+ * listings of each member. No listing shows how long a file is locked, so Object Lock adds four for each backup of the
+ * series, and one for each shard. A failed table, a new leader or damage costs a search of the series.
+ */
 final class IncrementalBackupSteps {
 
     private static final Log LOG = Log.of("outrigger.backup");

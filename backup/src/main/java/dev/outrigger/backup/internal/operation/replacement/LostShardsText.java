@@ -20,7 +20,7 @@ record LostShardsText(List<TableName> tables) {
         String named = tables.stream().limit(MAX_NAMED).map(TableName::value).collect(Collectors.joining(", "));
         return HEADLINE + " of " + (tables.size() == 1 ? "table " : "the tables ") + named
                 + (tables.size() > MAX_NAMED ? " and " + (tables.size() - MAX_NAMED) + " more" : "")
-                + ": all members that held them have started without their local backup records, as on new disks, or did not answer.";
+                + ": all members that held them have started with new state directories, as on new disks, or did not answer.";
     }
 
     /** @param source names the backup to restore */

@@ -47,7 +47,7 @@ public record ReplacementNotice(
         List<TableName> lostTables,
         String dismissRequest) {
 
-    static final int MAX_BACKUPS = 5;
+    public static final int MAX_BACKUPS = 5;
 
     private static final String CHOOSE =
             "choose a backup from the list, which marks those that are damaged or cannot be read, and restore it";
@@ -187,7 +187,7 @@ public record ReplacementNotice(
     private String causeOfForeign() {
         if (doubt == Doubt.OTHER_DATA) {
             return "Backups exist under this node's name " + own.orElseThrow().value()
-                    + " that its present data has not made."
+                    + " that it does not remember making."
                     + " Either a copy of the node uses the same name, or this node runs on other data, such as an old snapshot of its volume.";
         }
         return "This node may have lost its data: it " + newStart() + ", but older backups exist under its name "
@@ -246,12 +246,10 @@ public record ReplacementNotice(
                 .toString();
     }
 
-    /** Says why the data counts as new, to a reader who does not know what a state directory is. */
+    /** Says why the data counts as new. */
     private String newStart() {
         return "started at " + ReadableUnits.time(since)
-                + (wasEmptied
-                        ? " with an empty data directory"
-                        : " without its local backup records, as on a new disk");
+                + (wasEmptied ? " with an empty data directory" : " with a new state directory, as on a new disk");
     }
 
     private String condition(String writer) {

@@ -189,7 +189,10 @@ public final class ReplacementService {
                 scan(repository, false);
             } catch (IOException e) {
                 Interrupts.throwIfInterrupted(e);
-                LOG.debug("It stays undecided whether a restore adopts backups at {}", repository.location(), e);
+                LOG.debug(
+                        "It stays undecided whether a restore ends the replacement notice at {}",
+                        repository.location(),
+                        e);
             }
         }
         sharedLineage.share();
@@ -303,6 +306,9 @@ public final class ReplacementService {
 
     /**
      * Adopts the backups that the node's writer has now, releases all its holds, and ends the notice.
+     *
+     * <p>At a location that had no foreign backups, the backup tool still suspects the newest backup to be empty until
+     * the node has made another one.
      *
      * @throws IOException if a location fails; the notice ends all the same, and that location is updated when it answers.
      *     Also if the plan store of a cluster hangs; nothing changes then

@@ -35,6 +35,14 @@ import java.util.stream.Stream;
  *
  * <p>A new member decides once, soon after its start and before it writes a shard to a backup. From then on it counts as an older member, so that
  * the disks of all members can be replaced one after the other. Does nothing on a single node. Safe for use by many threads.
+ *
+ * <p>If another replica does not answer, the member waits, unless it must write that shard. The shard then counts as
+ * lost. That notice is needless if the silent replica still has the shard. A notice is also needless if the shard has
+ * left the member and returned before the member looked. While the member cannot read the plan store, or its host does
+ * not know the placement, it writes no shard that may be lost.
+ *
+ * <p>Only the backups of 0.7.0 and later identify the replicas of a shard, so a loss before the first of them goes
+ * unnoticed.
  */
 public final class ShardLossDetector {
 

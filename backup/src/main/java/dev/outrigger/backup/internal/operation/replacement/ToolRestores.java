@@ -122,7 +122,7 @@ public final class ToolRestores {
         try {
             backup = new BackupId(restore.backup());
         } catch (IllegalArgumentException e) {
-            LOG.warn("The marker of restore {} by the backup tool names no backup", restore.restore(), e);
+            LOG.warn("The record of restore {} by the backup tool names no backup", restore.restore(), e);
             return Optional.empty();
         }
         boolean isWhole = here.containsAll(restore.tables());

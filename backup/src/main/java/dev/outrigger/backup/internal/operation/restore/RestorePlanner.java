@@ -38,7 +38,14 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** Plans restores. Checks the backup and all conflicts with existing tables before anything is changed. Used by one thread. */
+/**
+ * Plans restores. Checks the backup and all conflicts with existing tables before anything is changed. Used by one
+ * thread.
+ *
+ * <p>The client waits for these checks, which is noticeable at a bucket that throttles. For an incremental backup, they
+ * read one file for each shard. At a location with more than about 30 backups, they also ask for most files one by one,
+ * even for a full backup.
+ */
 public final class RestorePlanner {
 
     /** The most tables that get a warning of their own, since responses and job records have a size limit. */

@@ -8,7 +8,13 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 
-/** Thrown if the store has not returned a file, and the file may be the cause. The reason names the file, and then the reason of the store. */
+/**
+ * Thrown if the store has not returned a file, and the file may be the cause. The reason names the file, and then the
+ * reason of the store.
+ *
+ * <p>A file that stays unreadable makes its backup damaged. Timeouts, outages of the store, archived files and missing
+ * private keys never count as damage.
+ */
 public final class FailedReadException extends StoreException {
 
     private static final long serialVersionUID = 1L;

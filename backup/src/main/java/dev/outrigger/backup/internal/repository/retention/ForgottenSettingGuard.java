@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * keeping backups for every process that starts without it. The backup protocol has the proof, under "Forgotten settings". The record also
  * tells a copy of a node which of its settings are {@linkplain DeferredSettings lower} than the original's. Immutable.
  *
+ * <p>Once a start has recorded {@code none} or the host's value, the operator can remove the setting. But a {@code none} must stay if it turns
+ * off the host's time zone or its whole retention rule.
+ *
  * @param policy with which this process runs
  * @param ofHost the policy before the operator's settings have changed it
  * @param given the settings that the operator has given to the backups of this process, also with the value {@code none}

@@ -21,6 +21,9 @@ import java.util.Map;
  * The values that operators have given to the {@linkplain KeepSetting settings} of one writer and rule, as one generation of the record at
  * the location has them. No generation is ever replaced or removed. Immutable.
  *
+ * <p>If the host no longer accepts settings, no start can record {@code none}. The operator then removes all
+ * {@linkplain KeepRecordName generations} from the location by hand.
+ *
  * @param name has the generation 0 if nothing was ever recorded
  */
 record KeepRecord(KeepRecordName name, Map<KeepSetting, String> values) {

@@ -52,7 +52,7 @@ public record RetentionText(LibraryNames names, Location location) {
     /** Returns words that can follow "since". */
     public static String clause(KeepReason reason) {
         if (reason instanceof Foreign) {
-            return "this node's present data has not made it";
+            return "this node does not remember making it";
         } else if (reason instanceof NoRule none) {
             return none.rule()
                     .map(name -> "this node has no retention rule " + name)
@@ -73,7 +73,7 @@ public record RetentionText(LibraryNames names, Location location) {
         } else if (reason instanceof LastCopy copy) {
             return whichCopy(copy);
         } else if (reason instanceof AmongForeign foreign) {
-            return clause(foreign.copy()) + " among the backups that this node's present data has not made";
+            return clause(foreign.copy()) + " among the backups that this node does not remember making";
         } else if (reason instanceof BeforeNotice) {
             return "it is older than the replacement notice";
         } else if (reason instanceof Adopted adopted) {

@@ -16,7 +16,10 @@ import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 
-/** The partitions of which a broker has a replica. */
+/**
+ * The partitions of which a broker has a replica. One is unavailable if its log directory is offline or it has no
+ * leader, and degraded if one of its replicas, here or on another broker, is not in sync.
+ */
 record PartitionShards(BrokerServer broker) {
 
     List<NamedShard> list() {

@@ -32,6 +32,18 @@ import org.apache.pekko.pattern.Patterns;
 /**
  * What the sidecar knows of a member of a Pekko cluster.
  *
+ * <p>Pekko allocates a shard at its first message, so a member takes traffic as soon as it is up. The shards are
+ * movable, so a restart is safe while another member is ready. After a crash, no restart is safe until the split brain
+ * resolver has downed that member.
+ *
+ * <p>Only the shards that answer their region are listed, so a shard that hangs is missing.
+ * {@code ShardRegionStats.getFailed()} names such shards, but also those that have just been handed over. A region that
+ * hangs makes the node degraded after 15 seconds.
+ *
+ * <p>A shard is reported as recovering while it replays its journal. If it has many entities that load on demand, it
+ * keeps serving, so pass an empty map as {@code replayed}. With several entity types, ask each region, and put the type
+ * into the names of its shards.
+ *
  * @param region the shard region of this member
  * @param replayed how much each shard that is loading its state has read so far
  * @param opsUrl gives the URL of a member's sidecar

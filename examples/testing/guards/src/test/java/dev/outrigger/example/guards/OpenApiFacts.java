@@ -3,6 +3,7 @@ package dev.outrigger.example.guards;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -18,6 +19,9 @@ final class OpenApiFacts {
     private final Map<String, Object> document;
     private final SortedSet<String> promises = new TreeSet<>();
     private final SortedSet<String> restrictions = new TreeSet<>();
+
+    /** The places in responses that may have any value, so that a later document may give them any type. */
+    private final Set<String> untyped = new TreeSet<>();
 
     private OpenApiFacts(Map<String, Object> document) {
         this.document = document;
@@ -46,7 +50,8 @@ final class OpenApiFacts {
     boolean implies(String restriction) {
         Matcher limit = NUMERIC_LIMIT.matcher(restriction);
         if (!limit.matches()) {
-            return restrictions.contains(restriction);
+            return restrictions.contains(restriction)
+                    || untyped.contains(restriction.split(" => ")[0]);
         }
         long other = Long.parseLong(limit.group(3));
         return restrictions.stream()
@@ -84,6 +89,9 @@ final class OpenApiFacts {
 
     private void addSchema(String where, Map<?, ?> schema, boolean isInput) {
         promises.add(where);
+        if (!isInput && schema.keySet().stream().allMatch("description"::equals)) {
+            untyped.add(where);
+        }
         for (Object type : list(schema.get("type"))) {
             if (!isInput) {
                 restrictions.add(where + " => may be " + type);
