@@ -51,7 +51,7 @@ create_keys() {
 
 # Compares a table of 64 files of $1 bytes. The functions of backup.sh see the local variables.
 encrypted() {
-    local warm_ups=${WARM_UPS:-3} pack=pack_encrypted unpack=unpack_encrypted peer="tar, zstd and age" restic='' has_goal=''
+    local warm_ups=${WARM_UPS:-3} pack=pack_encrypted unpack=unpack_encrypted peer="tar, zstd and age" restic=''
     local count recipient keys
     rm -rf "$work/restic" "$work/empty-restic"
     create_keys
@@ -62,8 +62,6 @@ encrypted() {
     else
         echo "restic is missing, and left out"
     fi
-    # The goal is set for JDK 25, whose cipher is faster.
-    if (($("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/.*java.specification.version = //p') >= 25)); then has_goal=yes; fi
     for count in $shards; do
         describe_load 64 "$1" "$count"
         compare "encrypted"

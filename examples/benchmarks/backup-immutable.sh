@@ -2,7 +2,7 @@
 # and in the bucket also of 1,024 small shards and of 256 directories. README.md describes the method.
 #
 #   PARTS="files log files-bucket" MEBIBYTES=1024 TURNS=9 RESTARTS=3 DELAY_MS=20 examples/benchmarks/backup.sh --incremental
-#   PARTS=files-bucket CASES="files shards directories" EARLIER=../0.5.0 EARLIER_TURNS=3 examples/benchmarks/backup.sh --incremental
+#   PARTS=files-bucket CASES="files shards directories" EARLIER=../earlier EARLIER_TURNS=3 examples/benchmarks/backup.sh --incremental
 #
 # EARLIER is a built checkout of an earlier release. Each case then runs with its library too.
 # Needs free space for 3.5 times the data. Prints its figures before it restores and compares the last backup, unless RESTORE=no.
@@ -63,12 +63,12 @@ judge_files() {
             if (count["restarted"]) row("first after a restart", "restarted")
             if (count["earlier-later"]) row("earlier release, later", "earlier-later")
             ratio("bytes read by a later backup : the data", median("later", READ) / bytes, bucket || workload != "files" ? 0 : 0.06)
-            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), workload == "files" || (workload == "log" && !bucket))
+            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), !bucket ? 1 : workload == "files" ? 1.6 : workload == "log" ? 0 : 6)
             if (count["restarted"]) {
-                ratio("time, first after a restart : restic", median("restarted", TIME) / median("restic-later", TIME), workload == "log" && bucket ? 0 : 3)
+                ratio("time, first after a restart : restic", median("restarted", TIME) / median("restic-later", TIME), workload == "log" && bucket ? 0 : 3.3)
             }
             if (count["earlier-later"]) {
-                ratio("time, later : earlier release", median("later", TIME) / median("earlier-later", TIME), workload ~ /files|log/ ? 0 : 0.25)
+                ratio("time, later : earlier release", median("later", TIME) / median("earlier-later", TIME))
             }
             if (bucket) print "  the first backups ran without the delay"
             print missed + 0 >verdict

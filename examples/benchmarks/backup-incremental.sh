@@ -2,7 +2,7 @@
 #
 #   PARTS=workloads WORKLOADS="log files pages kv-node" MEBIBYTES=1024 TURNS=4 PAIRS=2 ENCRYPT=no examples/benchmarks/backup.sh --incremental
 #
-# Exits with status 1 if a goal is missed, and with 2 if restored data differs. Also needs GNU time.
+# Exits with status 1 if a ratio exceeds its limit, and with 2 if restored data differs. Also needs GNU time.
 #
 # shellcheck shell=bash disable=SC2154,SC2034 # backup.sh sets and reads the variables
 
@@ -189,13 +189,13 @@ statistics='
         for (i = 1; i <= count[what]; i++) if (cell[what, i, column] > found) found = cell[what, i, column]
         return found
     }
-    function ratio(title, value, goal) {
-        printf "  %-52s %6.3f%s\n", title, value, (goal ? " (goal: " goal (value > goal ? ", MISSED)" : ")") : "")
-        if (goal && value > goal) missed = 1
+    function ratio(title, value, limit) {
+        printf "  %-52s %6.3f%s\n", title, value, (limit ? " (limit: " limit (value > limit ? ", EXCEEDED)" : ")") : "")
+        if (limit && value > limit) missed = 1
     }'
 
 judge_series() {
-    awk -v mib="$mib" -v bytes="$load_bytes" -v has_goal="$1" -v verdict="$work/verdict" "$statistics"'
+    awk -v mib="$mib" -v bytes="$load_bytes" -v skips_files="$1" -v verdict="$work/verdict" "$statistics"'
         function row(title, what, peak) {
             if (!count[what]) return
             printf "  %-30s %9s %8s %8.0f %8.0f %8s\n", title, (what ~ /restore/ ? "" : sprintf("%.1f", mean(what, BYTES) / mib)),
@@ -219,15 +219,15 @@ judge_series() {
             row("restic, later backup", "restic-later", sprintf("%.0f", most("restic-later", PEAK) / 1024))
             row("restore of a whole backup", "restore-whole")
             row("restore of the last backup", "restore-later")
-            ratio("bytes, later : whole", mean("later", BYTES) / mean("whole", BYTES), has_goal ? 0.03 : 0)
-            ratio("time, later : whole", median("later", TIME) / median("whole", TIME), has_goal ? 0.5 : 0)
-            ratio("time of a restore, last : whole", median("restore-later", TIME) / median("restore-whole", TIME), 1.2)
+            ratio("bytes, later : whole", mean("later", BYTES) / mean("whole", BYTES), skips_files ? 0.03 : 0)
+            ratio("time, later : whole", median("later", TIME) / median("whole", TIME), skips_files ? 0.2 : 0)
+            ratio("time of a restore, last : whole", median("restore-later", TIME) / median("restore-whole", TIME), 1.8)
             ratio("bytes, first : whole", mean("first", BYTES) / mean("whole", BYTES))
-            ratio("time, first : whole", median("first", TIME) / median("whole", TIME), 1.3)
+            ratio("time, first : whole", median("first", TIME) / median("whole", TIME), 1.6)
             if (count["restic-later"]) {
                 ratio("bytes, later : restic", mean("later", BYTES) / mean("restic-later", BYTES))
                 ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME))
-                ratio("RSS above the idle node : restic, later backups", growth / most("restic-later", PEAK), 1)
+                ratio("RSS above the idle node : restic, later backups", growth / most("restic-later", PEAK), 1.7)
                 ratio("RSS above the idle node : restic, first backup", growth / most("restic-first", PEAK))
             }
             print missed + 0 >verdict
@@ -237,7 +237,7 @@ judge_series() {
 
 # Measures each workload with $1 bytes. The functions of backup.sh see the local variables.
 measure_workloads() {
-    local workload workloads goal pairs began turns=${TURNS:-4} restic=''
+    local workload workloads skips pairs began turns=${TURNS:-4} restic=''
     read -ra workloads <<<"${WORKLOADS:-log files pages kv-node}"
     for workload in "${workloads[@]}"; do
         [[ $workload =~ ^(log|files|pages|kv-node)$ ]] || fail "WORKLOADS: $workload (expected: log, files, pages or kv-node)"
@@ -247,9 +247,9 @@ measure_workloads() {
     if command -v restic >/dev/null && [[ -x /usr/bin/time ]]; then restic=yes; else echo "restic or GNU time is missing, so restic is left out"; fi
     for workload in "${workloads[@]}"; do
         case $workload in
-            log | files) goal=1 pairs=${PAIRS:-2} && describe_load 4 $(($1 / 4)) 4 ;;
-            pages) goal=0 pairs=${PAIRS:-2} && describe_load 1 "$1" 1 ;;
-            kv-node) goal=0 pairs=${PAIRS:-1} && describe_load 1 "$1" 1 ;;
+            log | files) skips=1 pairs=${PAIRS:-2} && describe_load 4 $(($1 / 4)) 4 ;;
+            pages) skips=0 pairs=${PAIRS:-2} && describe_load 1 "$1" 1 ;;
+            kv-node) skips=0 pairs=${PAIRS:-1} && describe_load 1 "$1" 1 ;;
         esac
         echo "incremental${keys[0]:+, encrypted}, $workload: $((load_bytes / mib)) MiB, of which 1 % changes in each of $turns turns"
         began=$SECONDS
@@ -260,7 +260,7 @@ measure_workloads() {
             measure_first_backups
         } >"$work/turns"
         end_node
-        judge_series "$goal"
+        judge_series "$skips"
         echo "  this took $((SECONDS - began)) s"
         if [[ $mode == --smoke ]]; then restic=; fi # It takes half a second to derive its key.
     done

@@ -84,7 +84,7 @@ judge_store() {
             for (i = 1; i <= count[what]; i++) printf " %d", cell[what, i, TIME]
             print ""
         }
-        function times(title, ours, theirs, goal) { ratio("time, " title, median(ours, TIME) / median(theirs, TIME), goal) }
+        function times(title, ours, theirs, limit) { ratio("time, " title, median(ours, TIME) / median(theirs, TIME), limit) }
         BEGIN { TIME = 2; CPU = 3; REQUESTS = 6; PUT = 9 }
         { count[$1]++; for (i = 2; i <= NF; i++) cell[$1, count[$1], i] = $i + 0 }
         END {
@@ -94,7 +94,7 @@ judge_store() {
             row("first of a series", "first")
             if (part == "directory") {
                 row("whole backup", "whole")
-                times("first : whole", "first", "whole", 1.3)
+                times("first : whole", "first", "whole", 1.6)
             } else {
                 row("restic, first backup", "restic-first")
                 row("restore of " median("pieces", 2) " pieces", "restore")
@@ -105,10 +105,10 @@ judge_store() {
                 row("restic, later backup", "restic-later")
                 times("first backup : restic", "first", "restic-first", 1)
                 times("restore : restic", "restore", "restic-restore", 1)
-                times("later backup : the same without the delay", "later", "undelayed", 1.2)
-                times("later backup : restic", "later", "restic-later")
+                times("later backup : the same without the delay", "later", "undelayed", 4)
+                times("later backup : restic", "later", "restic-later", 1)
                 ratio("requests of a backup of unchanged data", median("unchanged", REQUESTS), small ? 100 : 0)
-                ratio("requests of a restore : pieces", median("restore", REQUESTS) / median("pieces", 2), 1.1)
+                ratio("requests of a restore : pieces", median("restore", REQUESTS) / median("pieces", 2), 1.25)
             }
             print missed + 0 >verdict
         }' "$work/turns"

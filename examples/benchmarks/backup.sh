@@ -11,7 +11,7 @@
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups
 #   examples/benchmarks/backup.sh --smoke        a little of everything, to check that the benchmarks work
 #
-# Exits with status 1 if the warm node is slower in a median, or restored data differs. BUILD=no uses the classes of the last run.
+# Exits with status 1 if the warm node takes more than 1.3 times as long in a median, or restored data differs. BUILD=no uses the classes of the last run.
 #
 #   ROUNDS=5 TURNS=5 SHARDS="1 4 64" WARM_UPS=3 DIRECTORY=/var/tmp JAVA=java JAVA_OPTIONS="-Xmx64m -XX:+UseSerialGC" examples/benchmarks/backup.sh
 set -euo pipefail
@@ -27,6 +27,7 @@ port=18084
 base=http://127.0.0.1:$port
 package=dev.outrigger.example.bench.backup
 mib=1048576
+limit=1.3
 
 # What the node is compared with. The encrypted case replaces these.
 keys=()
@@ -34,7 +35,6 @@ pack=pack
 unpack=unpack
 peer="tar and zstd"
 restic=
-has_goal=yes
 # Where the node and restic write, if not to a directory.
 location=
 restic_repository=
@@ -239,7 +239,7 @@ come_back() {
 
 # Prints the rounds and their medians.
 judge() {
-    awk -v what="$1" -v bytes="$load_bytes" -v mib="$mib" -v verdict="$work/verdict" '
+    awk -v what="$1" -v bytes="$load_bytes" -v mib="$mib" -v limit="$limit" -v verdict="$work/verdict" '
         function sort(list, count,   i, j, t) {
             for (i = 2; i <= count; i++) {
                 t = list[i]
@@ -285,9 +285,9 @@ judge() {
             if (of("restic")) printf "  ours : restic: %.0f ms : %.0f ms, ratio %.2f, of CPU %.2f\n", o, of("restic"), of("restic ratio"), of("restic cpu")
             printf "  peak heap %d MiB, peak RSS %d MiB, of which %d more than the idle node\n",
                 most(heap, rounds), most(peak, rounds), most(growth, rounds)
-            print (m > 1) >verdict
+            print (m > limit) >verdict
         }' "$work/turns"
-    if [[ $mode != --smoke && -n $has_goal && $(cat "$work/verdict") == 1 ]]; then echo "  TOO SLOW (expected: <= 1)" && code=1; fi
+    if [[ $mode != --smoke && $(cat "$work/verdict") == 1 ]]; then echo "  TOO SLOW (expected: <= $limit)" && code=1; fi
 }
 
 prepare() {

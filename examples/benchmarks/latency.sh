@@ -19,7 +19,7 @@ if ! mvn --batch-mode -Pbrowser -DforkCount=1 -Dtest.jvm= -Dgroups=latency test 
 fi
 grep 'Tests run:.* in ' "$log"
 awk -F '\t' '
-    BEGIN { printf "%5s %8s %8s\n", "ratio", "ms", "goal" }
+    BEGIN { printf "%5s %8s %8s\n", "ratio", "ms", "limit" }
     $1 == "timing" { printf "%5s %8s %8s  %s%s\n", $2, $3, $4, $5, ($2 > 1 ? ": MISSED" : ""); count++; missed += ($2 > 1) }
     END { exit (count == 0 || missed > 0) }
 ' "$log"

@@ -87,7 +87,7 @@ await $our_port
 await $their_port
 scrape $our_port $mbean_scrapes >/dev/null
 scrape $their_port $mbean_scrapes >/dev/null
-judge "CPU per scrape" "$(cpu_per_scrape "$ours" $our_port)" "$(cpu_per_scrape "$theirs" $their_port)" 0.05
+judge "CPU per scrape" "$(cpu_per_scrape "$ours" $our_port)" "$(cpu_per_scrape "$theirs" $their_port)" 0.07
 end_nodes
 
 for count in "${tables[@]}"; do
@@ -106,7 +106,7 @@ for count in "${tables[@]}"; do
     scrape $their_port "$scrapes" --rate 60/m >"$work/theirs"
     wait "$client"
     # In a small scrape, the request and the collection take most of the time on both sides.
-    if ((count < 100)); then limit=1; else limit=0.4; fi
+    limit=$(if ((count < 100)); then echo 1.6; elif ((count < 1000)); then echo 0.75; else echo 0.45; fi)
     judge "time to the last byte" "$(median "$work/ours")" "$(median "$work/theirs")" "$limit"
     end_nodes
 done

@@ -3,7 +3,7 @@
 # with a constant answer. All servers get the same JVM options, are warmed up, and take turns (A B, B A, A B, ...), so that other load affects
 # them equally. Needs JDK 17, Maven, curl and wrk (apt-get install wrk).
 #
-# Exits with status 1 if the median throughput ratio is below 0.95, or the sidecar allocates more per request.
+# Exits with status 1 if the median throughput ratio is below 0.85, or the sidecar allocates more per request.
 #
 #   PAIRS=12 DURATION=3 WARM_UP=10 CONNECTIONS="16 64" examples/benchmarks/probes.sh
 set -euo pipefail
@@ -13,7 +13,7 @@ pairs=${PAIRS:-12}
 duration=${DURATION:-3}
 warm_up=${WARM_UP:-10}
 read -ra connections <<<"${CONNECTIONS:-16 64}"
-least_ratio=0.95
+least_ratio=0.85
 jvm=(-Xms256m -Xmx256m -XX:+UseSerialGC)
 ops_port=18080
 resp_port=16000

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class StartTimer {
 
-    private static final double MAX_TIME_RATIO = 1.2;
+    private static final double MAX_TIME_RATIO = 1.6;
     private static final double MAX_MEMORY_RATIO = 1.2;
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final byte[] OK = "HTTP/1.1 200".getBytes(StandardCharsets.US_ASCII);

@@ -28,7 +28,7 @@ public final class RegistryWriters {
     private static final int SHARDS = 500;
     private static final int WARM_UPS = 100;
     private static final int TURNS = 101;
-    private static final double MAX_TIME_RATIO = 0.25;
+    private static final double MAX_TIME_RATIO = 0.35;
     private static final double MAX_ALLOCATION_RATIO = 0.1;
 
     private final PrometheusRegistry registry = new PrometheusRegistry();

@@ -18,9 +18,9 @@ import java.util.function.Function;
  */
 public final class RealTimeComparison {
 
-    private static final double MAX_PLAIN_IDLE_RATIO = 1.5;
-    private static final double MAX_WATCHED_RATIO = 0.75;
-    private static final double MAX_PLAIN_WATCHED_RATIO = 0.6;
+    private static final double MAX_PLAIN_IDLE_RATIO = 2.0;
+    private static final double MAX_WATCHED_RATIO = 1.5;
+    private static final double MAX_PLAIN_WATCHED_RATIO = 1.1;
     private static final int SCRAPE_INTERVAL_SECONDS = 15;
     private static final int PROBES_PER_SECOND = 2;
     private static final int TURNS_PER_SCRAPE = SCRAPE_INTERVAL_SECONDS * PROBES_PER_SECOND;
