@@ -70,7 +70,8 @@
 
         <!-- Most tests wait more than they compute: two JVMs run the test classes of a module. -->
         <forkCount>2</forkCount>
-        <!-- The tags of the second and third level of tests: see docs/design/development.md. -->
+        <!-- The tags of the second and third level of tests: see docs/design/development.md. A class of long scenarios is tagged as
+             a whole. -->
         <excludedGroups>integration | slow</excludedGroups>
         <!-- Most tests end before the optimizing JIT compiler pays for its core. -Dtest.jvm= gives them the JVM that hosts have. -->
         <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
@@ -773,6 +774,9 @@
             </activation>
             <build>
                 <plugins>
+                    <!-- An internal type must keep its name and package if a class of an exported package extends it, implements it or
+                         declares to throw it, even in private. Otherwise japicmp fails with "Could not load". In the module backup,
+                         such types are in the layers disk, host and context. -->
                     <plugin>
                         <groupId>com.github.siom79.japicmp</groupId>
                         <artifactId>japicmp-maven-plugin</artifactId>
@@ -878,7 +882,7 @@
             </build>
         </profile>
 
-        <!-- Adds what a public repository expects. docs/design/development.md lists what it needs. -->
+        <!-- Adds what a public repository expects. The comment in .github/workflows/release.yml lists what it needs. -->
         <profile>
             <id>release</id>
             <build>

@@ -1,4 +1,19 @@
-# Uploads the version of a tag to Maven Central. docs/design/development.md lists the variables and secrets.
+# Uploads the version of a tag to Maven Central. docs/design/development.md has the steps of a release.
+#
+# The GitHub environment "release" needs these variables and secrets:
+#
+#   RELEASE_DEVELOPER     variable  the publisher's name, for -Drelease.developer
+#   RELEASE_EMAIL         variable  the publisher's address, for -Drelease.email
+#   MAVEN_GPG_KEY         secret    an ASCII-armored private key whose public key is on a key server
+#   MAVEN_GPG_PASSPHRASE  secret    the passphrase of that key
+#   CENTRAL_USERNAME      secret    a user token for the namespace dev.outrigger, for the server "central" in settings.xml
+#   CENTRAL_PASSWORD      secret    the password of that token
+#
+# Maven also needs the project's web and clone URLs in -Drelease.url and -Drelease.git. The workflow derives them from
+# the repository.
+#
+# The profile "release" adds Javadoc, an SBOM and signatures. To publish to another repository, replace the profile
+# "central" with -DaltDeploymentRepository=ID::URL.
 name: Release
 
 on:

@@ -63,7 +63,7 @@ public final class RecoveryDrill implements AutoCloseable {
     }
 
     /**
-     * Puts the backup tool below a directory. The real jar exists only after {@code mvn package}. This one has its name and main class, and
+     * Puts the backup tool into a directory. The real jar exists only after {@code mvn package}. This one has its name and main class, and
      * refers to the classes of the build.
      */
     public static void installTool(Path directory) throws IOException {
@@ -78,8 +78,7 @@ public final class RecoveryDrill implements AutoCloseable {
                         .filter(entry -> !entry.contains("logback-")) // The tool has no log.
                         .map(entry -> Path.of(entry).toUri().toASCIIString())
                         .collect(Collectors.joining(" ")));
-        Path target = Files.createDirectories(directory.resolve("backup/tool/target"));
-        new JarOutputStream(Files.newOutputStream(target.resolve("outrigger-backup-tool.jar")), manifest).close();
+        new JarOutputStream(Files.newOutputStream(directory.resolve("outrigger-backup-tool.jar")), manifest).close();
     }
 
     public PageCommands guide() {
@@ -119,7 +118,8 @@ public final class RecoveryDrill implements AutoCloseable {
 
     /** Follows the steps that a node without directories and a lost cluster share, after the replacement has started. */
     public void restoreLostNode() {
-        List.of("Choose the backup", "Restore into an empty node").forEach(guide::follow);
+        List.of("Choose the backup", "Restore into an empty node", "Finish the recovery")
+                .forEach(guide::follow);
     }
 
     /** Returns the body of a request for a backup that the rule of the schedule may delete. */

@@ -29,10 +29,21 @@ public final class StressRun {
 
     /** A group of stress tests with one setting. */
     public enum Kind {
+        /** Mutates requests, and checks that the parser accepts none that Netty's codec refuses. */
         PARSER(Duration.ofMillis(1)),
+        /**
+         * Simulates backups, cleanups and verifications with crashes, pauses, outages, bit rot, changing keys and wrong
+         * clocks.
+         */
         SIMULATOR(Duration.ofMillis(200)),
+        /**
+         * Runs whole nodes and the backup tool, while an operator loses, reverts and clones volumes, unmounts
+         * locations, restores backups and lowers {@code keep} settings.
+         */
         OPERATOR(Duration.ofSeconds(5)),
+        /** Kills nodes during startup, backups, restores and deletions. */
         KV_NODE(Timeouts.WAIT),
+        /** Kills members under load, and checks linearizability. */
         RAFT_KV(Timeouts.WAIT);
 
         /** Far more than a round takes. */

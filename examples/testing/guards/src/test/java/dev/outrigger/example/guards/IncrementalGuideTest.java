@@ -65,7 +65,7 @@ class IncrementalGuideTest {
 
         assertRecovered();
         assertThat(recovery.remaining())
-                .containsExactly("list", "verify", "restore", "A full backup", "With encryption");
+                .containsExactly("list and show", "verify", "restore", "A full backup", "With encryption");
     }
 
     @Test

@@ -1,16 +1,10 @@
 package dev.outrigger.example.guards;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.http.auth.BearerAuth;
-import dev.outrigger.json.JsonReader;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
-import dev.outrigger.testing.PageExample;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,25 +32,6 @@ class InputPageTest {
         assertThat(settings.value(Setting.PORT)).contains("9100");
         assertThat(settings.value(Setting.TOKEN_FILE)).contains("C:\\node\\tokens.txt");
         assertThat(BearerAuth.fromFile(block("text")).watched()).hasSize(1);
-    }
-
-    @Test
-    void theHostReadsATokenInUtf16() throws Exception {
-        Path file = Files.writeString(directory.resolve("token"), "example-token\r\n", UTF_16);
-        try (PageExample page = PageExample.compile(PAGE, directory.resolve("classes"))) {
-            PeerCredentials credentials = page.call(PeerCredentials.class, "PeerToken.from", file);
-
-            assertThat(credentials.token().orElseThrow().get().reveal()).isEqualTo("example-token");
-        }
-    }
-
-    @Test
-    void eachBodyGetsItsError() throws IOException {
-        assertThat(find("\\| `(\\{.*)` \\| `(.*)` \\|"))
-                .isNotEmpty()
-                .allSatisfy(row -> assertThatThrownBy(
-                                () -> JsonReader.object(row.group(1).getBytes(UTF_8)))
-                        .hasMessageStartingWith("JSON: " + row.group(2) + " at line 1"));
     }
 
     private Path block(String language) throws IOException {

@@ -43,6 +43,14 @@ final class LibrarySources {
         return named(simpleName).<Class<?>>map(LibrarySources::load).toList();
     }
 
+    static Path fileOf(Class<?> type) {
+        String name = type.getNestHost().getName();
+        return FILES.stream()
+                .filter(file -> className(file).equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Returns the top-level types that a host can import, without deprecated ones. */
     static List<Class<?>> exportedTypes() throws IOException {
         List<String> packages = new ArrayList<>();

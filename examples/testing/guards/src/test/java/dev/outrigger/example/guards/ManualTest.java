@@ -66,7 +66,9 @@ class ManualTest {
                 "troubleshooting.md#datanodemissing",
                 "troubleshooting.md#metricslost",
                 "troubleshooting.md#datanodenotready",
+                "troubleshooting.md#datanoderefusestraffic",
                 "troubleshooting.md#shardsunavailable",
+                "troubleshooting.md#shardrecoverystalled",
                 "troubleshooting.md#redundancylost",
                 "troubleshooting.md#checkfailing",
                 "troubleshooting.md#certificateexpires",
@@ -100,6 +102,15 @@ class ManualTest {
         Pattern replaced = Pattern.compile("(?i)\\b" + word);
         assertThat(pages().filter(page -> page.startsWith(MANUAL) || page.equals(ROOT.resolve("README.md")))
                         .filter(page -> replaced.matcher(words(page)).find()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(a|the|its) holds?\\b", "adopt", "marker", "tombstone", "lineage", "present data"})
+    void onlyTheDesignPagesUseAWordOfTheProtocol(String word) {
+        Pattern ofProtocol = Pattern.compile("(?i)\\b" + word);
+        assertThat(pages().filter(page -> page.startsWith(MANUAL) && !page.startsWith(MANUAL.resolve("design")))
+                        .filter(page -> ofProtocol.matcher(words(page)).find()))
                 .isEmpty();
     }
 

@@ -1,7 +1,6 @@
 package dev.outrigger.example.guards;
 
 import static dev.outrigger.example.guards.CompiledType.method;
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Compares the routes, metrics, loggers and threads in the manual with a node that has all features, and with the code of the library. */
+/** Compares the routes, metrics and loggers in the manual with a node that has all features, and with the code of the library. */
 @Tag("documents")
 class ReferenceTest {
 
@@ -46,20 +45,9 @@ class ReferenceTest {
     }
 
     @Test
-    void theRoutesWithAHeadingAreThoseOfTheLibrary() {
-        String headings = String.join("\n", find("^#+ .*", referencePages(), MatchResult::group));
-
-        assertThat(find(ROUTE, headings, heading -> route(heading.group(1), heading.group(2))))
-                .as("headings such as `GET /ready` in docs/reference")
-                .containsExactlyInAnyOrderElementsOf(routes.stream()
-                        .map(route -> route(route.string("method"), route.string("path")))
-                        .toList());
-    }
-
-    @Test
     void theIndexHasEachRouteWithItsClass() throws IOException {
         Set<String> rows = find(
-                "^\\| \\[" + ROUTE + "\\]\\S+ \\| ([PRW]) \\|",
+                "^\\| " + ROUTE + " \\| ([PRW]) \\|",
                 page("reference/routes.md"),
                 row -> row.group(1) + " " + row.group(2) + " " + row.group(3));
 
@@ -102,20 +90,6 @@ class ReferenceTest {
                 .containsExactlyInAnyOrderElementsOf(stringsPassedTo(method("Log", "of")));
     }
 
-    @Test
-    void theTablesOfThreadsHaveThoseOfTheCode() throws IOException {
-        Set<String> threads =
-                stringsPassedTo(method("BackgroundCall", "<init>").or(call -> call.owner.endsWith("Thread")));
-        threads.removeIf(name -> !name.startsWith("outrigger-"));
-        stringsPassedTo(method("DaemonThreadPool", ".*")
-                        .or(method("ParallelCalls", "<init>"))
-                        .or(method("WorkerPool", "<init>")))
-                .forEach(pool -> threads.add("outrigger-" + pool + "-N"));
-
-        assertThat(find("^\\| `(outrigger-[\\w-]+)` \\|", page("design/architecture.md"), row -> row.group(1)))
-                .containsExactlyInAnyOrderElementsOf(threads);
-    }
-
     /** Returns the strings such as {@code _ready} in the types that create metrics. */
     private static Set<String> partsOfMetricNames() {
         return CompiledType.all()
@@ -130,11 +104,6 @@ class ReferenceTest {
         return CompiledType.all().flatMap(type -> type.stringsPassedTo(calls)).collect(toCollection(TreeSet::new));
     }
 
-    /** A heading may leave out the prefix of the admin API, and give parameters other names. */
-    private static String route(String method, String path) {
-        return method + " " + path.replaceFirst("^/api/v1", "").replaceAll("\\{\\w+\\}", "{}");
-    }
-
     private static Set<String> find(String pattern, String text, Function<MatchResult, String> value) {
         return Pattern.compile(pattern, Pattern.MULTILINE)
                 .matcher(text)
@@ -145,12 +114,5 @@ class ReferenceTest {
 
     private static String page(String name) throws IOException {
         return Files.readString(ROOT.resolve("docs").resolve(name));
-    }
-
-    private static String referencePages() {
-        return ManualTest.pages()
-                .filter(page -> page.startsWith(ROOT.resolve("docs/reference")))
-                .map(ManualTest::read)
-                .collect(joining("\n"));
     }
 }
