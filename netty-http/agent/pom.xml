@@ -107,7 +107,7 @@
                         </goals>
                         <configuration>
                             <target>
-                                <property name="first" value="**/Launcher.*,**/Arguments.*,**/MainClassFilter.*,**/Presets.*,**/ExporterFileException.*"/>
+                                <property name="first" value="**/Launcher.*,**/Arguments.*,**/MainClassFilter.*,**/Presets*.*,**/ExporterFileException.*"/>
                                 <delete>
                                     <fileset dir="${project.build.outputDirectory}" includes="${first}"/>
                                 </delete>

@@ -11,13 +11,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The names that a source of settings accepts: those of the library, and the host's own. A key is a name as maps and files have it. Immutable. */
 final class SettingNames {
 
     private static final Pattern OWN_NAME = Pattern.compile("[a-z0-9*][a-z0-9*-]*");
-    private static final Pattern WORD_BOUNDARY = Pattern.compile("[_.]|(?<=[a-z]|[a-z]\\d)(?=[A-Z])");
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("[_.]|(?<=[a-z\\d])(?=[A-Z][a-z])");
 
     private final List<String> keys = new ArrayList<>();
     private final List<Pattern> ownKeys = new ArrayList<>();
@@ -48,13 +47,21 @@ final class SettingNames {
 
     /**
      * Returns the key of a name, if the name is known. A variable has only one spelling, because the backup tool and scripts look it up by its
-     * name. Any other name may be spelled freely. It is first tried with its prefix, since a name of the host may begin with that word.
+     * name. Any other name may be spelled freely, unless it has a part that the operator chooses: {@code user_events} is not {@code user-events}.
      */
     Optional<String> keyOf(String name) {
-        return Stream.of(hyphenated(name), normalized(name))
-                .filter(key -> (keys.contains(key) && !key.contains("*")) || isOfHost(key))
-                .filter(key -> !variables || spelled(key).equals(name))
-                .findFirst();
+        // A name of the host may begin with the word of the prefix.
+        String key = !variables && keys.contains(hyphenated(name)) ? hyphenated(name) : normalized(name);
+        if (variables) {
+            return Optional.of(key).filter(any -> spelled(key).equals(name) && (isFixed(key) || isOfHost(key)));
+        } else if (isOfHost(name)) {
+            return Optional.of(name);
+        }
+        return Optional.of(key).filter(any -> isFixed(key) || (isOfHost(key) && name.matches("[A-Z0-9_]+")));
+    }
+
+    private boolean isFixed(String key) {
+        return keys.contains(key) && !key.contains("*");
     }
 
     boolean isOfHost(String key) {

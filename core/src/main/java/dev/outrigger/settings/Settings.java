@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Spaces and a pair of quotes around a value are ignored.
  *
  * <p>A host can keep settings of its own in the same places. It passes their names, in lower case with hyphens. A {@code *} in such a name stands
- * for a part that the operator chooses, as in {@code table-*-size}. If the library has the same name, only the host gets the value.
+ * for a part that the operator chooses, as in {@code table-*-size}. Such a name must be spelled like that, or like a variable. If the library has the same name, only the host gets the value.
  */
 public final class Settings {
 

@@ -37,6 +37,8 @@ class OwnSettingsTest {
     void aMistypedNameGivesTheSimilarOneOfTheHost() {
         assertThatThrownBy(() -> Settings.fromEnvironment(Map.of("OUTRIGGER_TABLE_users_SIZE", "1"), OWN))
                 .hasMessageEndingWith("Did you mean OUTRIGGER_TABLE_USERS_SIZE?");
+        assertThatThrownBy(() -> Settings.of(Map.of("table-user_events-size", "1"), OWN))
+                .hasMessageEndingWith("Did you mean table-user-events-size?");
         assertThatThrownBy(() -> Settings.of(Map.of("table-a-sise", "1"), OWN))
                 .hasMessageEndingWith("Did you mean table-a-size?");
     }
@@ -45,13 +47,21 @@ class OwnSettingsTest {
     void aNameOfTheHostKeepsItsMeaningInEachSpelling() {
         List<String> own = List.of("outrigger-port", "address", "table-*-size");
 
-        Settings settings = Settings.of(Map.of("OUTRIGGER_PORT", "a", "ADDRESS", "b", "Table_Users_Size", "c"), own);
+        Settings settings = Settings.of(Map.of("OUTRIGGER_PORT", "a", "ADDRESS", "b", "TABLE_USERS_SIZE", "c"), own);
 
         assertThat(settings.names()).containsExactly("address", "outrigger-port", "table-users-size");
         assertThat(settings.value(Setting.PORT)).isEmpty();
         assertThat(settings.value(Setting.ADDRESS)).isEmpty();
         assertThat(Settings.fromEnvironment(Map.of("OUTRIGGER_PORT", "1"), own).value(Setting.PORT))
                 .hasValue("1");
+    }
+
+    @Test
+    void aStarDoesNotStandForThePrefix() {
+        Map<String, String> texts = Map.of("OUTRIGGER_PORT", "1", "OUTRIGGER_DATA_PORT", "2", "outrigger-port", "3");
+
+        assertThat(Settings.of(texts, List.of("*-port")).names())
+                .containsExactly("data-port", "outrigger-port", "port");
     }
 
     @Test

@@ -223,6 +223,7 @@ class TypedSettingsTest {
         "Drain_Seconds, DRAIN_SECONDS",
         "drainSeconds, DRAIN_SECONDS",
         "s3Region, S3_REGION",
+        "S3Region, S3_REGION",
         "S3_REGION, S3_REGION",
         "outrigger.port, PORT",
         "OUTRIGGER_KEY_FILE, KEY_FILE"

@@ -83,17 +83,18 @@ final class Arguments {
     }
 
     /**
-     * Returns the value of a setting, in any spelling of its name that the library accepts. The library itself cannot be asked, because
+     * Returns the last value of a setting, in any spelling of its name that the library accepts. The library itself cannot be asked, because
      * it needs Java 17.
      */
     static Optional<String> find(String name, Map<String, String> values) {
+        Optional<String> found = Optional.empty();
         for (Map.Entry<String, String> each : values.entrySet()) {
             String letters = each.getKey().toLowerCase(Locale.ROOT).replaceAll("^outrigger|[-_.]", "");
             if (letters.equals(name.replace("-", ""))) {
-                return Optional.of(each.getValue());
+                found = Optional.of(each.getValue());
             }
         }
-        return Optional.empty();
+        return found;
     }
 
     /**

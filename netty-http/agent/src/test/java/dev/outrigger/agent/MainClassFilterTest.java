@@ -42,7 +42,7 @@ class MainClassFilterTest {
     @ParameterizedTest
     @ValueSource(strings = {"MAIN_CLASS", "mainClass", "outrigger.main.class"})
     void itAcceptsTheSpellingsOfTheLibrary(String name) throws IOException {
-        Path file = Files.writeString(directory.resolve("a"), name + "=a.Wrapper\n");
+        Path file = Files.writeString(directory.resolve("a"), "main-class=a.Tool\n" + name + "=a.Wrapper\n");
 
         assertThat(accepted(name + "=a.Wrapper", Map.of())).containsExactly("a.Wrapper");
         assertThat(accepted("Config=" + file, Map.of())).containsExactly("a.Wrapper");
