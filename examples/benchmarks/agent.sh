@@ -166,8 +166,8 @@ part_scrapes() {
     rm -f "$work"/*.cpu
     echo "$scrapes scrapes after $warm_ups"
     for variant in agent exporter agent-cached exporter-cached preset; do measure_scrapes $variant; done
-    judge "CPU for a scrape, against jmx_exporter without its cache" "$(median agent.cpu) / $(median exporter.cpu)" '<= 0.1'
-    judge "CPU for a scrape, against jmx_exporter with its cache" "$(median agent-cached.cpu) / $(median exporter-cached.cpu)" '<= 0.2'
+    judge "CPU for a scrape, against jmx_exporter without its cache" "$(median agent.cpu) / $(median exporter.cpu)" '<= 0.08'
+    judge "CPU for a scrape, against jmx_exporter with its cache" "$(median agent-cached.cpu) / $(median exporter-cached.cpu)" '<= 0.12'
 }
 
 part_idle() {

@@ -64,7 +64,7 @@ encrypted() {
     fi
     for count in $shards; do
         describe_load 64 "$1" "$count"
-        compare "encrypted"
+        compare "encrypted" 1.3 1
         compgen -G "$work/backups/shard-*.tar.zst.age" >/dev/null || fail "the node has not encrypted its backup"
         if [[ -n $restic ]]; then come_back "$work/unrestic"; fi
     done

@@ -63,9 +63,9 @@ judge_files() {
             if (count["restarted"]) row("first after a restart", "restarted")
             if (count["earlier-later"]) row("earlier release, later", "earlier-later")
             ratio("bytes read by a later backup : the data", median("later", READ) / bytes, bucket || workload != "files" ? 0 : 0.06)
-            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), !bucket ? 1 : workload == "files" ? 1.6 : workload == "log" ? 0 : 6)
+            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), !bucket ? 0.8 : workload == "shards" ? 6 : workload == "directories" ? 4 : 1.6)
             if (count["restarted"]) {
-                ratio("time, first after a restart : restic", median("restarted", TIME) / median("restic-later", TIME), workload == "log" && bucket ? 0 : 3.3)
+                ratio("time, first after a restart : restic", median("restarted", TIME) / median("restic-later", TIME), bucket ? 3.3 : 1.9)
             }
             if (count["earlier-later"]) {
                 ratio("time, later : earlier release", median("later", TIME) / median("earlier-later", TIME))

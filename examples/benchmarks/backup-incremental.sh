@@ -225,8 +225,8 @@ judge_series() {
             ratio("bytes, first : whole", mean("first", BYTES) / mean("whole", BYTES))
             ratio("time, first : whole", median("first", TIME) / median("whole", TIME), 1.6)
             if (count["restic-later"]) {
-                ratio("bytes, later : restic", mean("later", BYTES) / mean("restic-later", BYTES))
-                ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME))
+                ratio("bytes, later : restic", mean("later", BYTES) / mean("restic-later", BYTES), 1.5)
+                ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), skips_files ? 0.5 : 1.3)
                 ratio("RSS above the idle node : restic, later backups", growth / most("restic-later", PEAK), 1.7)
                 ratio("RSS above the idle node : restic, first backup", growth / most("restic-first", PEAK))
             }

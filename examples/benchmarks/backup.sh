@@ -11,7 +11,7 @@
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups
 #   examples/benchmarks/backup.sh --smoke        a little of everything, to check that the benchmarks work
 #
-# Exits with status 1 if the warm node takes more than 1.3 times as long in a median, or restored data differs. BUILD=no uses the classes of the last run.
+# Exits with status 1 if a median ratio of the warm node exceeds its limit, or restored data differs. BUILD=no uses the classes of the last run.
 #
 #   ROUNDS=5 TURNS=5 SHARDS="1 4 64" WARM_UPS=3 DIRECTORY=/var/tmp JAVA=java JAVA_OPTIONS="-Xmx64m -XX:+UseSerialGC" examples/benchmarks/backup.sh
 set -euo pipefail
@@ -27,7 +27,6 @@ port=18084
 base=http://127.0.0.1:$port
 package=dev.outrigger.example.bench.backup
 mib=1048576
-limit=1.3
 
 # What the node is compared with. The encrypted case replaces these.
 keys=()
@@ -237,9 +236,9 @@ come_back() {
     in_java "$package.DataFiles" compare "$1" "$files" "$file_bytes" "$shard_count" || fail "$1: other files"
 }
 
-# Prints the rounds and their medians.
+# judge TITLE LIMIT RESTIC_LIMIT: prints the rounds and their medians, and checks the ratios of time.
 judge() {
-    awk -v what="$1" -v bytes="$load_bytes" -v mib="$mib" -v limit="$limit" -v verdict="$work/verdict" '
+    awk -v what="$1" -v bytes="$load_bytes" -v mib="$mib" -v limit="$2" -v restic_limit="$3" -v verdict="$work/verdict" '
         function sort(list, count,   i, j, t) {
             for (i = 2; i <= count; i++) {
                 t = list[i]
@@ -285,9 +284,9 @@ judge() {
             if (of("restic")) printf "  ours : restic: %.0f ms : %.0f ms, ratio %.2f, of CPU %.2f\n", o, of("restic"), of("restic ratio"), of("restic cpu")
             printf "  peak heap %d MiB, peak RSS %d MiB, of which %d more than the idle node\n",
                 most(heap, rounds), most(peak, rounds), most(growth, rounds)
-            print (m > limit) >verdict
+            print (m > limit || of("restic ratio") > restic_limit) >verdict
         }' "$work/turns"
-    if [[ $mode != --smoke && $(cat "$work/verdict") == 1 ]]; then echo "  TOO SLOW (expected: <= $limit)" && code=1; fi
+    if [[ $mode != --smoke && $(cat "$work/verdict") == 1 ]]; then echo "  TOO SLOW (expected: <= $2, and <= $3 of restic)" && code=1; fi
 }
 
 prepare() {
@@ -295,13 +294,14 @@ prepare() {
     in_java "$package.DataFiles" write "$work/data" "$files" "$file_bytes" "$shard_count"
 }
 
+# compare TITLE BACKUP_LIMIT RESTORE_LIMIT
 compare() {
     echo "$1: $files files, $((load_bytes / mib)) MiB, $shard_count shards"
     prepare
     take_turns backup >"$work/turns"
-    judge "backup, ours : $peer"
+    judge "backup, ours : $peer" "$2" 0.75
     take_turns restore >"$work/turns"
-    judge "restore, ours : $peer"
+    judge "restore, ours : $peer" "$3" 0.95
     rm -rf "$work/away"
 }
 
@@ -310,14 +310,14 @@ large() {
     local warm_ups=${WARM_UPS:-3}
     for count in $shards; do
         describe_load 64 "$1" "$count"
-        compare "large files"
+        compare "large files" 1 0.6
     done
 }
 
 small() {
     local warm_ups=${WARM_UPS:-12}
     describe_load "$1" 8192 4
-    compare "small files"
+    compare "small files" 1.25 1
 }
 
 require_space() {
