@@ -79,6 +79,7 @@ class RecoveryDrillTest {
         node.post("/api/v1/backup", backupRequest("monday"));
         fill(node.respPort(), "key-", "tuesday");
 
+        drill.guide().define("ID=monday");
         drill.guide().follow("One table");
 
         Map<String, String> data = content(node.respPort());

@@ -114,7 +114,7 @@ public final class ReplacementRoutes {
         String path = sidecar.adminPrefix() + "/replacement";
         return List.of(
                 Route.get(path)
-                        .summary("The backups that this node's present data has not made, and that it may need")
+                        .summary("The replacement notice: backups that this node does not remember making")
                         .describedBy(GET)
                         .handledBy(request -> {
                             request.notes().periodic(); // The members of a cluster ask each other.

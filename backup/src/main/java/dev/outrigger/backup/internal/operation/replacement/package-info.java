@@ -1,5 +1,5 @@
 /**
- * Keeps a node from hiding or deleting backups that its present data has not made.
+ * Keeps a node from hiding or deleting backups that it does not remember making.
  *
  * <p>The <em>lineage</em> lists the backups that the data has made or <em>adopted</em>. Any other backup of the node's writer is <em>foreign</em>,
  * and raises the replacement notice. A complete restore or a dismissal adopts it. The data is <em>new</em> from a start with a new state directory or

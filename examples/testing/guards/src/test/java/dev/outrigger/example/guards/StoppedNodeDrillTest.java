@@ -42,6 +42,7 @@ class StoppedNodeDrillTest {
             runAndBackUp(data, day);
             guide.run("rm -r disk");
 
+            guide.set("ID", day);
             guide.follow(RecoveryDrill.STOPPED_NODE);
 
             assertThat(data.resolve("rows")).hasContent(day);
