@@ -31,7 +31,7 @@ final class StateSampleWriter {
     static final BackupPolicy SERIES = BackupPolicy.at(TEST_LOCATION).incremental(LONG_SERIES + 1);
 
     /** Begins with a running node that has made the backup {@code monday}, and leaves it stopped. */
-    private interface Story {
+    interface Story {
         void tell(ReplaceableNode host) throws Exception;
     }
 
@@ -54,7 +54,7 @@ final class StateSampleWriter {
         save(root.resolve("long-series"), StateSampleWriter::longSeries);
     }
 
-    private static void save(Path directory, Story story) throws Exception {
+    static void save(Path directory, Story story) throws Exception {
         ReplaceableNode host = new ReplaceableNode(directory);
         host.node.store().setClock(host.node.clock);
         host.start();

@@ -24,6 +24,10 @@ public final class Releases {
     public static final Set<String> BEFORE_0_6 =
             Set.of("136167b", "07925c29", "114be704", "4c2ef30a", "959f1246", "517cd32f");
 
+    /** The releases that lack the samples that 0.7.0 has added. */
+    public static final Set<String> BEFORE_0_7 =
+            Set.of("136167b", "07925c29", "114be704", "4c2ef30a", "959f1246", "517cd32f", "f16bb7dd");
+
     /** Further builds of a release, which have only samples that were made outside this project's tests. */
     private static final Set<String> PARTIAL = Set.of("2eafda76", "1b0aaa00");
 
