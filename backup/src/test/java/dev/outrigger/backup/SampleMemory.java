@@ -17,10 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a stopped node or cluster has only in memory. A sample keeps it in files beside the tables and jobs. */
-record SampleMemory(MemoryStore bucket, MemoryPlanStore plans, ManualClock clock) {
+public record SampleMemory(MemoryStore bucket, MemoryPlanStore plans, ManualClock clock) {
 
     /** Has the name and version of each object. A backup does not reuse a piece whose version has changed. */
     private static final String VERSIONS = ".versions";
+
+    /** Returns the memory of a test that needs neither plans nor a clock. */
+    public static SampleMemory of(MemoryStore bucket) {
+        return new SampleMemory(bucket, new MemoryPlanStore(), new ManualClock());
+    }
 
     static SampleMemory of(TestNode node) {
         return new SampleMemory(node.store(), node.plans, node.clock);
@@ -30,7 +35,7 @@ record SampleMemory(MemoryStore bucket, MemoryPlanStore plans, ManualClock clock
         return new SampleMemory(cluster.sharedStore, cluster.plans, cluster.clock);
     }
 
-    void save(Path directory) throws IOException {
+    public void save(Path directory) throws IOException {
         save(bucket, directory.resolve("bucket"));
         save(bucket.pieces(), directory.resolve("bucket/pieces"));
         Path saved = Files.createDirectories(directory.resolve("plans"));
@@ -53,7 +58,7 @@ record SampleMemory(MemoryStore bucket, MemoryPlanStore plans, ManualClock clock
     }
 
     /** Loads what was saved, and sets the clock to a minute later. */
-    void load(Path directory) throws IOException {
+    public void load(Path directory) throws IOException {
         load(directory.resolve("bucket"), bucket);
         load(directory.resolve("bucket/pieces"), bucket.pieces());
         for (Path plan : TestFiles.list(directory.resolve("plans"))) {

@@ -98,9 +98,11 @@ final class SkippingNode {
     /** That of the last attempt's coordinator, if the node is a member. */
     RecordingControl coordinator = new RecordingControl();
 
+    /** The number of the last backup. */
+    int backups;
+
     private final Path spool;
     private final Random names = new Random(1);
-    private int backups;
 
     SkippingNode(ImmutableTables tables, Path spool) throws IOException {
         this.tables = tables;
