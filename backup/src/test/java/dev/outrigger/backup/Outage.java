@@ -8,6 +8,7 @@ import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
@@ -17,6 +18,7 @@ final class Outage implements Hook {
     private final Operation first;
     private final String prefix;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
+    private final AtomicInteger failures = new AtomicInteger();
 
     private volatile boolean hasEnded;
 
@@ -51,8 +53,13 @@ final class Outage implements Hook {
             hasBegun.set(true);
         }
         if (hasBegun.get() && !hasEnded) {
+            failures.incrementAndGet();
             throw new StoreException(StoreException.Kind.WAIT, "no answer");
         }
+    }
+
+    int failures() {
+        return failures.get();
     }
 
     void end() {

@@ -93,19 +93,21 @@ class ShortOutageTest {
             String job = waitingBackup();
             assertThat(node.job(job).object("progress").string("phase")).isEqualTo("waits for the store; table orders");
             assertThat(node.job(job).optionalBoolean("waits_for_store")).hasValue(true);
-            node.clock.advance(Duration.ofMinutes(5));
-            outage.end();
-            JsonObject ended = advanceUntil(job, Duration.ofSeconds(1), "completed");
-
-            assertThat(ended.longValue("attempts")).isOne();
-            assertThat(ended.longValue("waits")).isZero();
-            assertThat(ended.object("progress").string("phase")).isEqualTo("committing");
+            int failures = outage.failures();
+            advanceUntil(job, Duration.ofSeconds(1), now -> outage.failures() > failures + 3);
+            // Before the end: a request that fails in its last moment may begin a wait of its own.
             assertThat(log.events())
                     .extracting(ILoggingEvent::getFormattedMessage)
                     .filteredOn(message -> message.contains("waits"))
                     .singleElement()
                     .asString()
                     .contains(job, "Because of an error, the store of backups is not available. no answer.");
+            outage.end();
+            JsonObject ended = advanceUntil(job, Duration.ofSeconds(1), "completed");
+
+            assertThat(ended.longValue("attempts")).isOne();
+            assertThat(ended.longValue("waits")).isZero();
+            assertThat(ended.object("progress").string("phase")).isEqualTo("committing");
         }
     }
 
