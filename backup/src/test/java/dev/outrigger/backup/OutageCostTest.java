@@ -19,6 +19,8 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +46,11 @@ class OutageCostTest {
     /** What the job has read from the table, or has unpacked. */
     private final AtomicLong processed = new AtomicLong();
 
+    /** The bytes that the bucket has received. An upload that it refuses several times counts once, and again when it is accepted. */
+    private final AtomicLong sent = new AtomicLong();
+
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+
     private FakeS3 s3;
     private NodeAtRealStore at;
     private String root;
@@ -64,8 +71,7 @@ class OutageCostTest {
         boolean readsWait = incremental;
 
         runThroughOutage("/backup?wait=0", at.request("b1", incremental ? ",\"rule\":\"default\"" : ""), true);
-        long sent = s3.calls.stream().mapToLong(call -> call.body().length).sum();
-        assertThat(sent).isLessThan(NOISE_BYTES * 102L / 100 + UNDER_WAY);
+        assertThat(sent.get()).isLessThan(NOISE_BYTES * 102L / 100 + UNDER_WAY);
 
         String location = "{\"location\":\"" + root + "\"}";
         assertThat(runThroughOutage("/backups/b1/verify", location, readsWait).string("status"))
@@ -78,8 +84,7 @@ class OutageCostTest {
 
     private void start(String store, boolean incremental) throws IOException {
         s3 = new FakeS3();
-        s3.fault = call ->
-                Optional.of(FakeS3.Answer.error(503, "ServiceUnavailable")).filter(any -> isDown);
+        s3.fault = this::refuseIfDown;
         root = store.equals("bucket") ? "s3://backups/kv" : fileUrl(Files.createDirectory(directory.resolve("disk")));
         at = new NodeAtRealStore(directory, root, builder -> {
             builder.retryFor(OutageTracker.MAX_DURATION)
@@ -95,6 +100,15 @@ class OutageCostTest {
         byte[] noise = new byte[NOISE_BYTES];
         new Random(1).nextBytes(noise);
         at.node.tables.put("large", Map.of("0/data/noise", Base64.getEncoder().encodeToString(noise)));
+    }
+
+    /** The number of refusals depends on timing: one that overlaps the answer to another request looks like throttling, and is repeated at once. */
+    private Optional<FakeS3.Answer> refuseIfDown(FakeS3.Call call) {
+        boolean refuses = isDown;
+        if (!refuses || refused.add(call.operation() + " " + call.key() + " " + call.query())) {
+            sent.addAndGet(call.body().length);
+        }
+        return refuses ? Optional.of(FakeS3.Answer.error(503, "ServiceUnavailable")) : Optional.empty();
     }
 
     /** Begins the outage after a quarter of the shard, when readers have not yet fetched all the rest ahead. */
