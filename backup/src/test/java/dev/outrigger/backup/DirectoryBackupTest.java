@@ -170,14 +170,11 @@ class DirectoryBackupTest {
     void aFileThatIsOverwrittenAndGrowsIsTakenAgainWithAllTablesOfItsLock() throws Exception {
         write("accounts/1.db", "one"); // complete when the change shows
         write("users/1.db", "one");
-        AtomicBoolean changed = new AtomicBoolean();
-        beforeTransfer = () -> {
-            if (!changed.getAndSet(true)) {
-                replace("accounts/1.db", "two");
-                overwrite("orders/1.db", "two and more");
-                replace("users/1.db", "two");
-            }
-        };
+        beforeFirstTransfer(() -> {
+            replace("accounts/1.db", "two");
+            overwrite("orders/1.db", "two and more");
+            replace("users/1.db", "two");
+        });
         start(settings());
 
         JsonObject backup = backUp("b1");
@@ -204,13 +201,10 @@ class DirectoryBackupTest {
         for (String table : List.of("a1", "a2", "orders2")) {
             write(table + "/1.db", "one");
         }
-        AtomicBoolean changed = new AtomicBoolean();
-        beforeTransfer = () -> {
-            if (!changed.getAndSet(true)) {
-                replace("a2/1.db", "two");
-                overwrite("orders/1.db", "two");
-            }
-        };
+        beforeFirstTransfer(() -> {
+            replace("a2/1.db", "two");
+            overwrite("orders/1.db", "two");
+        });
         ReentrantLock other = new ReentrantLock();
         start(settings().writeLock(table -> table.value().startsWith("a") ? other : lock));
 
@@ -219,6 +213,18 @@ class DirectoryBackupTest {
 
         assertThat(data.resolve("a2/1.db")).hasContent("one");
         assertThat(data.resolve("orders/1.db")).hasContent("two");
+    }
+
+    /** Shards are transferred in parallel, so all of them must wait until the change is complete. */
+    private void beforeFirstTransfer(Runnable change) {
+        AtomicBoolean changed = new AtomicBoolean();
+        beforeTransfer = () -> {
+            synchronized (changed) {
+                if (!changed.getAndSet(true)) {
+                    change.run();
+                }
+            }
+        };
     }
 
     private void overwrite(String file, String content) {
@@ -238,12 +244,7 @@ class DirectoryBackupTest {
     void aTableThatFailsLeavesTheOthersOfOneMoment() throws Exception {
         write("users/1.db", "one");
         Files.createSymbolicLink(Files.createDirectory(data.resolve("odd")).resolve("latest"), directory);
-        AtomicBoolean changed = new AtomicBoolean();
-        beforeTransfer = () -> {
-            if (!changed.getAndSet(true)) {
-                replace("users/1.db", "two");
-            }
-        };
+        beforeFirstTransfer(() -> replace("users/1.db", "two"));
         write("buggy/no-suffix", "one");
         start(settings().excluded(file -> !file.equals("latest") && file.split("\\.")[1].equals("tmp")));
 
