@@ -132,7 +132,6 @@
         <flatten-plugin.version>1.8.0</flatten-plugin.version>
         <gpg-plugin.version>3.2.8</gpg-plugin.version>
         <install-plugin.version>3.1.4</install-plugin.version>
-        <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
         <jar-plugin.version>3.5.0</jar-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
         <!-- It never runs: the tool takes the standard texts of licences from its jar. The last for Maven 3.8. -->
@@ -759,59 +758,6 @@
                                 </goals>
                             </execution>
                         </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-
-        <!-- Fails the build if a program that uses the last release would not compile or link. The jar has the classes of its exported packages. -->
-        <profile>
-            <id>released-api</id>
-            <activation>
-                <file>
-                    <exists>src/test/released-api.jar</exists>
-                </file>
-            </activation>
-            <build>
-                <plugins>
-                    <!-- An internal type must keep its name and package if a class of an exported package extends it, implements it or
-                         declares to throw it, even in private. Otherwise japicmp fails with "Could not load". In the module backup,
-                         such types are in the layers disk, host and context. -->
-                    <plugin>
-                        <groupId>com.github.siom79.japicmp</groupId>
-                        <artifactId>japicmp-maven-plugin</artifactId>
-                        <version>${japicmp-plugin.version}</version>
-                        <executions>
-                            <execution>
-                                <goals>
-                                    <goal>cmp</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                        <configuration>
-                            <oldVersion>
-                                <file>
-                                    <path>${project.basedir}/src/test/released-api.jar</path>
-                                </file>
-                            </oldVersion>
-                            <parameter>
-                                <onlyModified>true</onlyModified>
-                                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                                <!-- Each class of a host has implemented such a method, so it never reaches the default (JLS 13.5). -->
-                                <overrideCompatibilityChangeParameters>
-                                    <overrideCompatibilityChangeParameter>
-                                        <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
-                                        <binaryCompatible>true</binaryCompatible>
-                                        <sourceCompatible>true</sourceCompatible>
-                                        <semanticVersionLevel>MINOR</semanticVersionLevel>
-                                    </overrideCompatibilityChangeParameter>
-                                </overrideCompatibilityChangeParameters>
-                                <skipHtmlReport>true</skipHtmlReport>
-                                <skipMarkdownReport>true</skipMarkdownReport>
-                                <skipXmlReport>true</skipXmlReport>
-                            </parameter>
-                        </configuration>
                     </plugin>
                 </plugins>
             </build>

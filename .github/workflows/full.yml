@@ -32,9 +32,6 @@ jobs:
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v5
-        with:
-          # The step "downgrade" builds earlier releases.
-          fetch-depth: 0
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run full "$STEP"

@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../../.."
 source examples/testing/packaging/outside.sh
 
 link_repository
-maven -DskipTests -Djapicmp.skip '-P!strict' -pl netty-http,backup -am install
+maven -DskipTests '-P!strict' -pl netty-http,backup -am install
 for artifact in outrigger-{core,netty-http,backup}; do
     [[ -f $repository/dev/outrigger/$artifact/$version/$artifact-$version-sources.jar ]] || fail "$artifact: no sources were installed"
 done

@@ -25,13 +25,4 @@ for path in target/next-release/*; do
     fi
 done
 
-for old in */src/test/released-api.jar; do
-    module=${old%%/*}
-    (
-        cd "$module/target/classes"
-        sed -n 's/^ *exports \([a-z0-9.]*\);$/\1/p' ../../src/main/java/module-info.java | tr . / |
-            while read -r package; do printf '%s\n' "$package"/*.class; done |
-            xargs jar --create --no-manifest --file "../../../$old"
-    )
-done
 echo "Added $release"

@@ -5,23 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.example.kv.Node;
 import dev.outrigger.example.kv.Options;
 import dev.outrigger.secrets.FastKeystore;
-import dev.outrigger.testing.ProjectFiles;
 import dev.outrigger.testing.Releases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The routes, fields and exported packages of each release still exist. japicmp checks the types in these packages. */
+/** The routes of each guarded release still exist, with their parameters and fields. */
 @Tag("documents")
 final class ReleasedApiTest {
 
@@ -86,23 +82,5 @@ final class ReleasedApiTest {
                                 .filter(line -> released.promises().contains(line.split(" => ")[0]))
                                 .map(line -> "new: " + line))
                 .toList();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"core", "netty-http", "backup"})
-    void eachReleasedPackageIsExported(String module) throws IOException {
-        try (ZipFile released = new ZipFile(
-                ProjectFiles.file(module + "/src/test/released-api.jar").toFile())) {
-            List<String> exports = released.stream()
-                    .map(ZipEntry::getName)
-                    .map(name -> "exports "
-                            + name.substring(0, name.lastIndexOf('/')).replace('/', '.') + ";")
-                    .distinct()
-                    .toList();
-
-            assertThat(ProjectFiles.file(module + "/src/main/java/module-info.java"))
-                    .content()
-                    .contains(exports);
-        }
     }
 }

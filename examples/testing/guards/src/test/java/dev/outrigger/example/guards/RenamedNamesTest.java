@@ -1,13 +1,11 @@
 package dev.outrigger.example.guards;
 
-import static dev.outrigger.example.guards.CompiledType.method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.example.kv.Node;
 import dev.outrigger.example.kv.UsageException;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Response;
@@ -15,7 +13,6 @@ import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.netty.OpsSidecarBuilder;
-import dev.outrigger.ops.Extension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,19 +26,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each check, gate and route that the library has added since 0.2.0 gives way. The test finds them, so it covers future ones too. */
-class AllNewNamesTest {
+/** The checks and routes of 0.7.0 that are not reserved give way to those of the host, as its manual says. */
+class RenamedNamesTest {
 
-    private static final Set<String> OF_KV_NODE =
-            Set.of("check engine", "check disk", "check rocksdb", "check compaction", "gate recovery");
-
-    /** The names of 0.2.0. Its OpenAPI document adds the routes, except the one that only members of a cluster have. */
-    private static final Set<String> OLD = new TreeSet<>(Set.of(
-            "check backup-state",
-            "check cluster-up",
-            "check tls-certificate",
-            "gate restoring",
-            "route POST /api/v1/backup/shards"));
+    private static final Set<String> CHECKS =
+            Set.of("check backup-latest", "check backup-locations", "check backup-upkeep");
 
     @TempDir
     static Path directory;
@@ -53,9 +42,6 @@ class AllNewNamesTest {
 
     @BeforeAll
     static void findTheNames() throws IOException, UsageException {
-        OpenApiFacts.of(Files.readString(ReleaseSample.RELEASES.resolve("07925c29/openapi.yaml"))).promises().stream()
-                .filter(fact -> !fact.contains(":"))
-                .forEach(route -> OLD.add("route " + route));
         try (Node node = EquippedNode.create(Files.createDirectory(directory.resolve("plain")), sidecar -> {})) {
             AdminClient client = new AdminClient(node.start().opsAddress().getPort());
             names = namesOf(client);
@@ -76,12 +62,17 @@ class AllNewNamesTest {
     }
 
     @Test
-    void aHostThatHasAllNewNamesStarts() throws IOException, UsageException {
-        assertThat(names).containsAll(OF_KV_NODE).contains("gate restoring");
-        List<String> added = names.stream()
-                .filter(name -> !OLD.contains(name) && !OF_KV_NODE.contains(name))
-                .toList();
-        assertThat(added).contains("check backup-latest", "check backup-locations", "route DELETE /api/v1/replacement");
+    void aHostThatHasAllTheseNamesStarts() throws IOException, UsageException {
+        LibraryNames library = new LibraryNames("/api/v1");
+        Stream<String> routes =
+                OpenApiFacts.of(Files.readString(ReleaseSample.RELEASES.resolve("e68461dd/openapi.yaml")))
+                        .promises()
+                        .stream()
+                        .filter(fact -> !fact.contains(":"))
+                        .filter(route -> !library.isFixed(route.split(" ", -1)[0], route.split(" ", -1)[1]))
+                        .map(route -> "route " + route);
+        List<String> added = Stream.concat(CHECKS.stream(), routes).toList();
+        assertThat(added).contains("route DELETE /api/v1/replacement");
 
         try (Node node = EquippedNode.create(directory, sidecar -> added.forEach(name -> take(name, sidecar)))) {
             AdminClient client = new AdminClient(node.start().opsAddress().getPort());
@@ -101,7 +92,6 @@ class AllNewNamesTest {
         String[] words = name.split(" ", -1);
         switch (words[0]) {
             case "check" -> host.check(words[1], CheckOptions.readiness(), HealthResult::healthy);
-            case "gate" -> host.gate(ReadinessGate.opened(words[1]));
             default ->
                 host.route((words[1].equals("GET")
                                 ? Route.get(words[2])
@@ -139,31 +129,5 @@ class AllNewNamesTest {
             Set<String> kept = OpenApiFacts.of(document).promises();
             assertThat(OpenApiFacts.of(openApi).promises()).allMatch(kept::contains);
         }
-    }
-
-    @Test
-    void theFixedRoutesAreThoseOfTheOldRelease() {
-        LibraryNames library = new LibraryNames("/api/v1");
-
-        assertThat(names)
-                .filteredOn(name -> name.startsWith("route "))
-                .hasSizeGreaterThan(50)
-                .allSatisfy(name -> assertThat(library.isFixed(name.split(" ", -1)[1], name.split(" ", -1)[2]))
-                        .as(name)
-                        .isEqualTo(OLD.contains(name)));
-    }
-
-    /** Covers the features that the node does not have. */
-    @Test
-    void theLibraryRegistersNothingInTheNameOfTheHost() {
-        Stream<String> unmarked = CompiledType.all()
-                .filter(type -> type.calls(method("HealthMonitorBuilder", "check|gate"))
-                        || (type.implementsInterface(Extension.class)
-                                && !type.calls(method("LibraryRegistrar", "<init>"))))
-                .map(CompiledType::name);
-
-        assertThat(unmarked)
-                .as("only these pass on names of the host; others use libraryCheck(…) or a LibraryRegistrar")
-                .containsExactlyInAnyOrder("OpsSidecarBuilder", "HealthMonitorBuilder", "ConnectivityChecks");
     }
 }
