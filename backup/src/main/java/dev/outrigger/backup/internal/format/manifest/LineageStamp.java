@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,8 +19,16 @@ import java.util.stream.Stream;
  * @param ofAllTables whether all tables of the node were requested
  * @param doubt why the node had a replacement notice, if it had one
  * @param held whether the notice had a hold at this location. Only then can the location show that it was dismissed
+ * @param restoredAt the time of the latest restore that the data had when the backup began. It outlasts the node's state directory
  */
-public record LineageStamp(String process, long number, long seen, boolean ofAllTables, Doubt doubt, boolean held) {
+public record LineageStamp(
+        String process,
+        long number,
+        long seen,
+        boolean ofAllTables,
+        Doubt doubt,
+        boolean held,
+        Optional<Instant> restoredAt) {
 
     private static final Pattern PROCESS = Pattern.compile("[0-9a-f]{1,64}");
 
@@ -53,14 +62,15 @@ public record LineageStamp(String process, long number, long seen, boolean ofAll
     }
 
     void write(JsonWriter json) {
-        json.object(
-                "stamp",
-                fields -> fields.field("process", process)
-                        .field("number", number)
-                        .field("seen", seen)
-                        .field("all_tables", ofAllTables)
-                        .field("doubt", doubt.label())
-                        .field("held", held));
+        json.object("stamp", fields -> {
+            fields.field("process", process)
+                    .field("number", number)
+                    .field("seen", seen)
+                    .field("all_tables", ofAllTables)
+                    .field("doubt", doubt.label())
+                    .field("held", held);
+            restoredAt.ifPresent(time -> fields.field("restored_at", time));
+        });
     }
 
     static Optional<LineageStamp> read(JsonObject manifest) {
@@ -71,6 +81,7 @@ public record LineageStamp(String process, long number, long seen, boolean ofAll
                         json.longValue("seen"),
                         json.optionalBoolean("all_tables").orElse(false),
                         Doubt.of(json.string("doubt")),
-                        json.optionalBoolean("held").orElse(false)));
+                        json.optionalBoolean("held").orElse(false),
+                        json.optionalString("restored_at").map(Instant::parse)));
     }
 }

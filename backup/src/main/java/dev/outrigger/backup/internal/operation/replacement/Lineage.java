@@ -132,7 +132,13 @@ record Lineage(
         return open.isEmpty()
                 ? stamp
                 : new LineageStamp(
-                        stamp.process(), stamp.number(), stamp.seen(), stamp.ofAllTables(), Doubt.NEW_DATA, isHeld);
+                        stamp.process(),
+                        stamp.number(),
+                        stamp.seen(),
+                        stamp.ofAllTables(),
+                        Doubt.NEW_DATA,
+                        isHeld,
+                        stamp.restoredAt());
     }
 
     /** Adds losses, or what has become known of them. */

@@ -166,7 +166,8 @@ public final class ReplacementService {
                 seen,
                 ofAllTables,
                 tracker.doubt(),
-                tracker.state().hold(location).isPresent());
+                tracker.state().hold(location).isPresent(),
+                Optional.empty());
         tracker.stamped(stamp);
         return stamp;
     }

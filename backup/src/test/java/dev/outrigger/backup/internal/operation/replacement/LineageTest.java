@@ -22,7 +22,7 @@ class LineageTest {
     private static final Instant START = Instant.parse("2026-11-21T00:00:00Z");
 
     private static LineageStamp stamp(int process, long number) {
-        return new LineageStamp(Integer.toHexString(process), number, 0, true, Doubt.NONE, false);
+        return new LineageStamp(Integer.toHexString(process), number, 0, true, Doubt.NONE, false, Optional.empty());
     }
 
     private static Standing standing(Lineage lineage, int process, long number) {
