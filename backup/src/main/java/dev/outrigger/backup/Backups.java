@@ -1,6 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.FindingSource;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
@@ -32,6 +33,7 @@ import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
 import dev.outrigger.backup.internal.node.WrittenLocations;
+import dev.outrigger.backup.internal.node.http.AcknowledgementRoutes;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.CatalogRoutes;
@@ -367,10 +369,16 @@ public final class Backups implements Extension, AutoCloseable {
         routes.add(RetentionRoute.of(services, defaults, OperatorPolicy::apply, sidecar));
         routes.addAll(DroppedTableRoutes.of(droppedTables, jobs, sidecar));
         routes.addAll(ChangedFileRoutes.of(services, defaults, sidecar));
+        routes.addAll(AcknowledgementRoutes.of(findingSources(), sidecar));
         routes.addAll(ReplacementRoutes.of(services.replacement(), search::notice, sidecar));
         routes.addAll(RestoreRoutes.of(restores, storedBackups, defaults, jobs, sidecar));
         return DryRunGuard.protect(
                 new RequestOutcomeListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed).addTo(routes));
+    }
+
+    private List<FindingSource> findingSources() {
+        List<FindingSource> sources = new ArrayList<>();
+        return sources;
     }
 
     private void compareSettings(BackupSettings ofSidecar) {

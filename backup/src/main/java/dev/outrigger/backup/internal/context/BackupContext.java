@@ -64,6 +64,12 @@ public record BackupContext(
         return request("DELETE", "/replacement");
     }
 
+    /** Returns the request that accepts a finding and no other, for messages. */
+    public String acknowledgeRequest(Finding finding) {
+        return request("POST", Acknowledgement.PATH) + " with "
+                + Acknowledgement.bodyFor(finding.reason(), finding.location(), finding.table());
+    }
+
     /** Returns 32 random hexadecimal digits. */
     public String newToken() {
         HexFormat digits = HexFormat.of();

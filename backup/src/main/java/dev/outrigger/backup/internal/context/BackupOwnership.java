@@ -3,6 +3,8 @@ package dev.outrigger.backup.internal.context;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.store.Location;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.NavigableSet;
 import java.util.Optional;
 
 /** Tells which backups of a node's writer belong to the node's present data. Safe for use by many threads, and never asks the store of backups. */
@@ -39,6 +41,11 @@ public interface BackupOwnership {
     /** Returns the adoption at a location that a restore has made in the last 7 days, or may still make. */
     default Optional<RecentAdoption> recentAdoption(Location location) {
         return Optional.empty();
+    }
+
+    /** Returns when restores have replaced or brought back live tables. No time is before a backup that existed at its restore. */
+    default NavigableSet<Instant> restoreTimes() {
+        return Collections.emptyNavigableSet();
     }
 
     /** Learns what the other members of a cluster have made. Call it before a backup is taken for foreign. May block. */
