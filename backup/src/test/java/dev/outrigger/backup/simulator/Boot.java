@@ -18,8 +18,8 @@ final class Boot {
     /** Each pause between two tries takes so long. Otherwise a thread would wake up thousands of times in one outage. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /** Whether it runs 0.4.0, which repeats no request, and to which no host can declare a file immutable. */
-    final boolean isOlder;
+    /** Whether the host declares its files immutable. */
+    final boolean declaresImmutable;
 
     final int maxPieceBytes;
     final KnownFiles knownFiles = new KnownFiles();
@@ -30,12 +30,12 @@ final class Boot {
     private long nanos;
     private BooleanSupplier isWriting = () -> false;
 
-    Boot(Simulation simulation, boolean isOlder, int maxPieceBytes) {
+    Boot(Simulation simulation, boolean declaresImmutable, int maxPieceBytes) {
         this.simulation = simulation;
-        this.isOlder = isOlder;
+        this.declaresImmutable = declaresImmutable;
         this.maxPieceBytes = maxPieceBytes;
-        this.outages = new OutageTracker(
-                new Pauses(), simulation.hasRetries() && !isOlder ? OutageTracker.MAX_DURATION : Duration.ZERO);
+        this.outages =
+                new OutageTracker(new Pauses(), simulation.hasRetries() ? OutageTracker.MAX_DURATION : Duration.ZERO);
     }
 
     /**
@@ -46,7 +46,7 @@ final class Boot {
      */
     Boot forWriting(BooleanSupplier runs) {
         if (simulation.hasRot() && isWriting.getAsBoolean()) {
-            return new Boot(simulation, isOlder, maxPieceBytes);
+            return new Boot(simulation, declaresImmutable, maxPieceBytes);
         }
         isWriting = runs;
         return this;

@@ -79,7 +79,7 @@ final class Checks {
     /** The backups that an operator has deleted, whether they had the last copy of a table or not. */
     private final Set<BackupId> deletedAnyway = new HashSet<>();
 
-    /** The backups whose manifests an older release has removed. */
+    /** The backups whose manifests somebody has removed by hand. */
     private final Set<BackupId> freed = new HashSet<>();
 
     Checks(MemoryStore store, SimulatedKeys keys, Coverage coverage) {
@@ -441,7 +441,7 @@ final class Checks {
                 .toList();
     }
 
-    /** Returns the backups whose manifests an older release has removed. */
+    /** Returns the backups whose manifests somebody has removed by hand. */
     Set<BackupId> freed() {
         return freed;
     }

@@ -101,9 +101,9 @@ final class Disturbances {
             case 4 -> freeName();
             case 8, 9 -> loseList();
             case 10, 11 -> {
-                boolean isOlder = choices.oneIn(2);
-                node.restart(isOlder);
-                simulation.occur(Fault.RESTARTED_NODE, node + (isOlder ? " with 0.4.0" : ""));
+                boolean declaresImmutable = !choices.oneIn(2);
+                node.restart(declaresImmutable);
+                simulation.occur(Fault.RESTARTED_NODE, node + (declaresImmutable ? "" : " without immutable files"));
             }
             default -> {
                 if (node.writer.isCluster()) {
@@ -263,7 +263,7 @@ final class Disturbances {
         return content;
     }
 
-    /** That release is safe only while nobody writes or restores the backup, and if nobody uses its id again. */
+    /** Removes a manifest by hand. That is safe only while nobody writes or restores the backup, and if nobody uses its id again. */
     private void freeName() throws IOException {
         List<BackupId> idle = new ArrayList<>();
         for (Manifest backup : checks.incrementalBackups()) {
@@ -276,7 +276,7 @@ final class Disturbances {
         if (!idle.isEmpty() && !storeFaults.hasLateWrites()) {
             BackupId id = choices.pick(idle);
             checks.allowFreeName(id);
-            OlderRelease.free(place, id);
+            place.delete(new BackupNames(id).manifest());
             simulation.occur(Fault.FREED_NAME, id);
         }
     }

@@ -45,10 +45,8 @@ enum Fault {
     LOST_LIST,
     /** A file of a table changes, and its identity stays. */
     ROTTEN_FILE,
-    /** A node restarts between its jobs, perhaps with 0.4.0, and forgets which files it has read. */
+    /** A node restarts between its jobs, perhaps with a host that declares no file immutable, and forgets which files it has read. */
     RESTARTED_NODE,
-    /** A cleanup of 0.4.0 removes piece groups. */
-    OLDER_SWEEP,
     /** The store does not return a file or a piece, for a while or for ever. */
     UNREADABLE_FILE,
     /** The store has no space for a write. */
@@ -59,9 +57,7 @@ enum Fault {
     CHANGED_POLICY,
     /** Each shard of a cluster gets another leader. */
     CHANGED_LEADERS,
-    /** An older release replaces a manifest that it cannot read by a tombstone. */
-    FORCED_DELETION,
-    /** A still older release removes such a manifest, and leaves no tombstone. */
+    /** Somebody removes the manifest of an incremental backup by hand, which leaves no tombstone. */
     FREED_NAME,
     /** A user cancels a backup or a restore. */
     CANCELED_JOB,

@@ -35,7 +35,7 @@ final class ShardReading {
 
     /** Returns whether a node may recognize a file later, if it reads the file now. */
     boolean mayRemember(DiskFile file) {
-        return !boot.isOlder && file.state() == DiskFile.State.AT_REST;
+        return boot.declaresImmutable && file.state() == DiskFile.State.AT_REST;
     }
 
     /** Returns whether a file has pieces of its own in an incremental backup. */

@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
@@ -72,8 +71,7 @@ final class SimulatedActions {
             case 14 -> withdraw(node);
             case 19, 20, 21 -> backUpForRule(node);
             case 22, 23, 24, 25 -> useIncrementalBackup(node);
-            case 26, 27 -> verifyAll(node);
-            case 28 -> sweepAsOlderRelease(node);
+            case 26, 27, 28 -> verifyAll(node);
             case 29, 30 -> rot(node);
             case 31, 32 -> removeChangeRecord();
             default -> useBackup(node);
@@ -141,19 +139,10 @@ final class SimulatedActions {
             return;
         }
         BackupId id = choices.pick(backups).id();
-        switch (choices.next(8)) {
-            case 0, 1, 2, 3 -> verify(node, id);
-            case 4, 5, 6 -> delete(node, id, choices.oneIn(2));
-            default -> {
-                BackupContext context = node.newProcess();
-                checks.allowDeletion(id);
-                simulation.occur(Fault.FORCED_DELETION, id);
-                simulation.start(
-                        node,
-                        "delete " + id + " with an older release",
-                        Deleter.OF_OTHERS,
-                        repository -> OlderRelease.delete(context, repository, id));
-            }
+        if (choices.next(8) < 4) {
+            verify(node, id);
+        } else {
+            delete(node, id, choices.oneIn(2));
         }
     }
 
@@ -199,16 +188,6 @@ final class SimulatedActions {
 
     void verifyAll(SimulatedNode node) {
         simulation.attempt(new VerifyAllJob(node, simulation, checks));
-    }
-
-    private void sweepAsOlderRelease(SimulatedNode node) {
-        List<Manifest> backups = checks.incrementalBackups();
-        if (!backups.isEmpty()) {
-            SeriesId series = choices.pick(backups).series().orElseThrow();
-            simulation.occur(Fault.OLDER_SWEEP, series);
-            simulation.start(
-                    node, "sweep with 0.4.0", Deleter.OF_OTHERS, repository -> OlderRelease.sweep(repository, series));
-        }
     }
 
     private void changeTables(SimulatedNode node) {
@@ -308,7 +287,7 @@ final class SimulatedActions {
         return job;
     }
 
-    /** Often returns the next use of an id of the writer that has a tombstone. Returns no id whose name an older release has freed. */
+    /** Often returns the next use of an id of the writer that has a tombstone. Returns no id whose name somebody has freed by hand. */
     private BackupId mayUseAgain(BackupId proposed, SimulatedWriter writer) {
         List<BackupId> next = writers.keySet().stream()
                 .filter(id -> writers.get(id) == writer && checks.hasTombstone(id))

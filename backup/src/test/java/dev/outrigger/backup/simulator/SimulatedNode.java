@@ -66,7 +66,7 @@ final class SimulatedNode {
         this.keys = keys;
         this.names = names;
         this.simulation = simulation;
-        restart(false);
+        restart(true);
     }
 
     /** Returns a node with a copy of this one's volume. */
@@ -81,14 +81,14 @@ final class SimulatedNode {
     /** Returns the boot in which its next process begins. Another size of pieces needs a restart. */
     Boot boot() {
         if (boot.maxPieceBytes != increments.maxPieceBytes()) {
-            restart(boot.isOlder);
+            restart(boot.declaresImmutable);
         }
         return boot;
     }
 
     /** Processes that run keep the memory of their boot, as if they were paused beside their replacement. */
-    void restart(boolean isOlder) {
-        boot = new Boot(simulation, isOlder, increments.maxPieceBytes());
+    void restart(boolean declaresImmutable) {
+        boot = new Boot(simulation, declaresImmutable, increments.maxPieceBytes());
     }
 
     /** Returns the context of a new process of this node. */

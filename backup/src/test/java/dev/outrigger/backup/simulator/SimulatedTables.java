@@ -218,7 +218,7 @@ final class SimulatedTables {
                             listener.opened(boot, shard, path);
                             return new ByteArrayInputStream(file.content().getBytes(UTF_8));
                         },
-                        !boot.isOlder)));
+                        boot.declaresImmutable)));
         return files;
     }
 

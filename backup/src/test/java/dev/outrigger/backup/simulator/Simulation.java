@@ -528,7 +528,7 @@ final class Simulation {
         if (process.isEnded()) {
             running.remove(turn);
             if (process.isDead()) {
-                process.node.restart(false);
+                process.node.restart(true);
             }
             process.requireExpectedEnd();
             turn.job().filter(job -> job.continuesAfter(process)).ifPresent(this::repeat);
