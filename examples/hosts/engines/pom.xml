@@ -54,6 +54,13 @@
             <version>11.8.1</version>
             <scope>test</scope>
         </dependency>
+        <!-- For the released programs, one of which has both SQLite and Micrometer. -->
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-registry-prometheus</artifactId>
+            <version>1.15.12</version>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-backup</artifactId>

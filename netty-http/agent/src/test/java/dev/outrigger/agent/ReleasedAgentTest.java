@@ -10,7 +10,6 @@ import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.MetricFacts;
 import dev.outrigger.testing.ReleasedFacts;
-import dev.outrigger.testing.Releases;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -31,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedAgentTest {
 
     private static final ReleasedFacts SETTINGS = new ReleasedFacts(
-            "agent-settings.txt",
-            "Start scripts and probes use these. Keep the defaults, and read an old name beside a new one.");
+            "agent-settings.txt", "Start scripts and probes use these. Keep the names and the defaults.");
     private static final ReleasedFacts PRESETS = new ReleasedFacts(
             "agent-presets.txt", "Settings and alerts name these. Keep each preset, and the names of its checks.");
     private static final ReleasedFacts TARGETS = new ReleasedFacts(
@@ -92,7 +90,7 @@ class ReleasedAgentTest {
         List.of("9404:a.yml", "127.0.0.1:9404:a.yml", "[::1]:9404:a.yml", "a.yml")
                 .forEach(this::addExporterArgument);
 
-        SETTINGS.assertKeptIn(facts, Releases.BEFORE_0_4);
+        SETTINGS.assertKeptIn(facts);
         assertThat(AgentSettings.NAMES)
                 .as("each setting needs a value in this test")
                 .allMatch(name -> VALUES.lines().anyMatch(line -> line.startsWith(name.replace('*', 'a') + " ")));
@@ -135,7 +133,7 @@ class ReleasedAgentTest {
             addChecks(preset);
         }
 
-        PRESETS.assertKeptIn(facts, Releases.BEFORE_0_4);
+        PRESETS.assertKeptIn(facts);
     }
 
     private static List<String> presets() throws IOException {
@@ -172,7 +170,7 @@ class ReleasedAgentTest {
             addItems(preset, "mbeans", ";");
         }
 
-        TARGETS.assertKeptIn(facts, Releases.BEFORE_0_4);
+        TARGETS.assertKeptIn(facts);
     }
 
     private void addItems(String preset, String setting, String separator) {
@@ -194,7 +192,7 @@ class ReleasedAgentTest {
         }
 
         assertThat(facts).isNotEmpty();
-        MetricFacts.list("agent").assertKeptIn(facts, Releases.BEFORE_0_5);
+        MetricFacts.list("agent").assertKeptIn(facts);
     }
 
     @Test
@@ -208,7 +206,7 @@ class ReleasedAgentTest {
         addEnd("checking a good file", 0, Launcher.class, "check", good.toString());
         addEnd("checking a bad file", 2, Launcher.class, "check", bad.toString());
 
-        EXIT_CODES.assertKeptIn(facts, Releases.BEFORE_0_4);
+        EXIT_CODES.assertKeptIn(facts);
     }
 
     private void addEnd(String situation, int code, Class<?> program, String... arguments) {

@@ -39,12 +39,12 @@ import picocli.CommandLine.Model.CommandSpec;
 @NeedsUnix("the command restore")
 class ReleasedCommandLineTest extends ToolTestBase {
 
-    private static final ReleasedFacts OPTIONS = new ReleasedFacts(
-            "tool-options.txt", "Scripts use these. Keep the old name as an alias, and make a new option optional.");
+    private static final ReleasedFacts OPTIONS =
+            new ReleasedFacts("tool-options.txt", "Scripts use these. Keep each name, and make a new option optional.");
     private static final ReleasedFacts EXIT_CODES = new ReleasedFacts(
             "tool-exit-codes.txt", "Scripts test these. Keep each number and kind, and give a new case a new number.");
-    private static final ReleasedFacts FIELDS = new ReleasedFacts(
-            "tool-fields.txt", "Scripts read these. Print the old field with its type too, beside a new one.");
+    private static final ReleasedFacts FIELDS =
+            new ReleasedFacts("tool-fields.txt", "Scripts read these. Keep each field and its type.");
 
     /** These fields have a fixed set of values, which scripts compare. */
     private static final Set<String> ENUMERATIONS = Set.of("status", "state", "signature", "depth", "result");

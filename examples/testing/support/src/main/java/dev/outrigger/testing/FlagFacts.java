@@ -27,8 +27,7 @@ public final class FlagFacts {
 
     /** Returns the list with the flags of an example. */
     public static ReleasedFacts list(String example) {
-        return new ReleasedFacts(
-                example + "-flags.txt", "Start scripts use these. Accept the old flag too, beside a new one.");
+        return new ReleasedFacts(example + "-flags.txt", "Start scripts use these. Keep each flag.");
     }
 
     /** Tries the flags that the program's help names, and the released ones, which it need not name any more. */

@@ -22,8 +22,7 @@ public final class MetricFacts {
     /** Returns the list with the metrics of the library or of an example. */
     public static ReleasedFacts list(String owner) {
         return new ReleasedFacts(
-                owner + "-metrics.txt",
-                "Alerts and dashboards use these. Serve the old metric with its labels too, beside a new one.");
+                owner + "-metrics.txt", "Alerts and dashboards use these. Keep each metric and its labels.");
     }
 
     /** Returns the facts of a scrape in the text format. A metric without samples shows no labels. */

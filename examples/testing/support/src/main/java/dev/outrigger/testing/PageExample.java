@@ -97,13 +97,17 @@ public final class PageExample implements AutoCloseable {
         loader.close();
     }
 
-    private static JavaFileObject source(String code) {
+    /** Returns the name that a source file must have. */
+    public static String fileName(String code) {
         Matcher type = TYPE.matcher(code);
         if (!type.find()) {
             throw new AssertionError("no type in: " + code);
         }
-        return new SimpleJavaFileObject(
-                URI.create("string:///" + type.group(1) + ".java"), JavaFileObject.Kind.SOURCE) {
+        return type.group(1) + ".java";
+    }
+
+    private static JavaFileObject source(String code) {
+        return new SimpleJavaFileObject(URI.create("string:///" + fileName(code)), JavaFileObject.Kind.SOURCE) {
             @Override
             public CharSequence getCharContent(boolean ignoreEncodingErrors) {
                 return code;

@@ -14,10 +14,10 @@ public final class Releases {
     /** Has one directory for each release, named after its commit. */
     public static final Path DIRECTORY = ProjectFiles.file("examples/testing/guards/src/test/resources/releases");
 
-    /** The releases that lack the lists and samples that 0.4.0 has added. */
+    /** The releases that lack the samples that 0.4.0 has added. */
     public static final Set<String> BEFORE_0_4 = Set.of("136167b", "07925c29", "114be704");
 
-    /** The releases that lack the lists and samples that 0.5.0 has added. */
+    /** The releases that lack the samples that 0.5.0 has added. */
     public static final Set<String> BEFORE_0_5 = Set.of("136167b", "07925c29", "114be704", "4c2ef30a", "959f1246");
 
     /** The releases that lack the samples that 0.6.0 has added. */
@@ -28,12 +28,12 @@ public final class Releases {
     public static final Set<String> BEFORE_0_7 =
             Set.of("136167b", "07925c29", "114be704", "4c2ef30a", "959f1246", "517cd32f", "f16bb7dd");
 
-    /** Further builds of a release, which have only samples that were made outside this project's tests. */
-    private static final Set<String> PARTIAL = Set.of("2eafda76", "1b0aaa00");
+    /** Further builds of a release, whose only samples were made outside this project's tests. */
+    private static final Set<String> PARTIAL = Set.of("2eafda76", "1b0aaa00", "c6745792");
 
     private Releases() {}
 
-    /** Returns the names of all releases but the earlier ones. Each has all lists and samples of its version. */
+    /** Returns the names of all releases but the earlier ones. Each has all samples of its version. */
     public static List<String> after(Set<String> earlier) throws IOException {
         try (Stream<Path> releases = Files.list(DIRECTORY)) {
             return releases.filter(Files::isDirectory)
@@ -59,7 +59,7 @@ public final class Releases {
         return Files.createDirectories(ProjectFiles.file("target/next-release")).resolve(name);
     }
 
-    /** Returns an empty directory, which {@code add-release.sh} packs without the hidden entries at its top. */
+    /** Returns an empty directory, which {@code add-release.sh} copies or packs without the hidden entries at its top. */
     public static Path nextSample(String name) throws IOException {
         Path directory = Files.createDirectories(next(name));
         try (Stream<Path> old = Files.walk(directory)) {

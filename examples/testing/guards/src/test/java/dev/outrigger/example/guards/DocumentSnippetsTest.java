@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,30 +32,31 @@ class DocumentSnippetsTest {
     @ParameterizedTest
     @MethodSource("pagesWithSourceFiles")
     void theSourceFilesOfAPageCompile(String page, @TempDir Path classes) throws IOException {
-        List<String> files = new ArrayList<>(sourceFiles(page));
-        if (page.equals("docs/tutorials/load-balancer.md")) { // Its reader begins with the program of the README.
-            files.addAll(sourceFiles("README.md"));
-        }
-        PageExample.compile(files, classes).close();
+        PageExample.compile(program(page), classes).close();
         assertThat(classes).isNotEmptyDirectory();
     }
 
     @Test
     void eachOtherBlockIsAnExtractOfAnExample() throws IOException {
-        List<String> programs = ManualTest.files().stream()
-                .filter(file -> file.startsWith(ROOT.resolve("examples"))
-                        && file.toString().endsWith(".java"))
-                .map(file -> withoutIndentation(ManualTest.read(file)))
-                .toList();
         for (String page : pages()) {
             for (String block : PageExample.blocks(page)) {
-                String extract = withoutIndentation(block);
-                assertThat(PageExample.isSourceFile(block)
-                                || programs.stream().anyMatch(code -> code.contains(extract)))
+                assertThat(PageExample.isSourceFile(block) || exampleWith(block).isPresent())
                         .as("%s: no example has %s", page, block)
                         .isTrue();
             }
         }
+    }
+
+    /** Returns the source file of an example that contains a block. */
+    static Optional<String> exampleWith(String block) {
+        String extract = withoutIndentation(block);
+        return ManualTest.files().stream()
+                .filter(file -> file.startsWith(ROOT.resolve("examples"))
+                        && !file.startsWith(ReleaseSample.RELEASES)
+                        && file.toString().endsWith(".java"))
+                .map(ManualTest::read)
+                .filter(code -> withoutIndentation(code).contains(extract))
+                .findFirst();
     }
 
     static List<String> pagesWithSourceFiles() throws IOException {
@@ -67,13 +69,22 @@ class DocumentSnippetsTest {
         return pages;
     }
 
+    /** Returns the source files that the reader of a page has. */
+    static List<String> program(String page) throws IOException {
+        List<String> files = new ArrayList<>(sourceFiles(page));
+        if (page.equals("docs/tutorials/load-balancer.md")) { // Its reader begins with the program of the README.
+            files.addAll(sourceFiles("README.md"));
+        }
+        return files;
+    }
+
     private static List<String> sourceFiles(String page) throws IOException {
         return PageExample.blocks(page).stream()
                 .filter(PageExample::isSourceFile)
                 .toList();
     }
 
-    private static List<String> pages() {
+    static List<String> pages() {
         return Stream.concat(
                         Stream.of("docs/overview.html"),
                         ManualTest.pages()

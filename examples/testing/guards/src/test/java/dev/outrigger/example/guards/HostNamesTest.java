@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A host of 0.2.0 has a name that 0.3.0 gave to a check or route of backups. */
+/** A host has the name of a check or route of backups. */
 class HostNamesTest {
 
     private static final String PATH = "/api/v1/replacement";

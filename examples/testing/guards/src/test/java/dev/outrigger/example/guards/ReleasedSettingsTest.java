@@ -20,12 +20,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The builders still read the operator settings of each release, from files and from the environment. */
+/** The builders still read the operator settings of each release since 0.7.0, from files and from the environment. */
 final class ReleasedSettingsTest {
 
     private static final ReleasedFacts SETTINGS = new ReleasedFacts(
-            "settings.txt",
-            "A node whose operator has set one of these would not start. Read the old name too, beside a new one.");
+            "settings.txt", "A node whose operator has set one of these would not start. Keep each name.");
 
     private final Set<String> facts = new TreeSet<>();
 
