@@ -99,7 +99,14 @@ final class JobServicesFactory {
         ShardLossDetector detector = new ShardLossDetector(
                 tracker, sharedLineage, () -> created.get().newMembers());
         ReplacementService replacement = new ReplacementService(
-                tracker, sharedLineage, detector, backup, repositories, locations, settings::isOnlyRead);
+                tracker,
+                sharedLineage,
+                detector,
+                backup,
+                repositories,
+                locations,
+                settings::isOnlyRead,
+                settings.policies.longestRestoreProtection());
         return new JobServices(
                 backup,
                 restore,

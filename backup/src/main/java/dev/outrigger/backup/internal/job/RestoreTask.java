@@ -143,6 +143,7 @@ public abstract class RestoreTask extends JobAttempt {
 
     /** Ends the protection of the backup. Removes the plan last: if the process ends before, the next attempt repeats the rest. */
     protected void release(RestorePlan plan, List<TableRestoreOutcome> tables) throws IOException {
+        services.replacement().restoring(plan);
         services.filledTables()
                 .look(tables.stream()
                         .filter(TableRestoreOutcome::isLive)

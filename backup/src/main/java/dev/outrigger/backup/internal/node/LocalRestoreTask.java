@@ -31,8 +31,10 @@ final class LocalRestoreTask extends RestoreTask {
                 services,
                 new TaskJobControl(
                         task, new Transfers(services, new RestoreId(task.task().payload()))));
-        this.job = new SingleNodeRestore(
-                services.restore(), restore, services.repositories(), this::warn, services.order()::tableChanged);
+        this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn, plan -> {
+            services.replacement().restoring(plan);
+            services.order().tableChanged(plan);
+        });
         control.retryDuring(services.outages());
     }
 

@@ -206,8 +206,10 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
                     "The job of restore {} has ended before each table was restored or had failed; aborting the restore",
                     restore);
             try {
-                job.abort(
-                        "The job of the restore has ended before this table was in place. Request the restore again.");
+                services.replacement()
+                        .restoring(
+                                job.abortPlan(
+                                        "The job of the restore has ended before this table was in place. Request the restore again."));
                 plans.remove(restore);
             } catch (TableExistenceUnknownException e) {
                 LOG.warn("Restore {} cannot be aborted now; the next start tries again", restore, e);

@@ -74,7 +74,7 @@ class BackupRestoreOrderTest {
     private static RestorePlan restore(TableState state) {
         TableName users = new TableName("users");
         PlannedTable table =
-                new PlannedTable(users, users, state, Optional.empty(), Set.of(0), 0, false, new TreeMap<>());
+                new PlannedTable(users, users, state, Optional.empty(), Set.of(0), 0, false, false, new TreeMap<>());
         return new RestorePlan(
                 new RestoreId("r1"),
                 new BackupId("b0"),

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.store.Location;
 import java.time.Instant;
+import java.util.NavigableSet;
 import java.util.Optional;
 
 /** The backups of the cluster's writer as its members know them together. Safe for use by many threads. */
@@ -19,6 +20,11 @@ record ClusterOwnership(LineageTracker tracker, SharedLineage sharedLineage) imp
     @Override
     public Optional<RecentAdoption> recentAdoption(Location location) {
         return tracker.recentAdoption(location);
+    }
+
+    @Override
+    public NavigableSet<Instant> restoreTimes() {
+        return tracker.restoreTimes();
     }
 
     @Override

@@ -36,6 +36,7 @@ record Lineage(
         Map<String, Numbers> processes,
         Instant unstampedFrom,
         Optional<RestoreAdoption> restoreAdoption,
+        RestoreTimes restoreTimes,
         List<ShardLoss> shardLosses) {
 
     /** Above this number, processes with no backup seen for {@link #MIN_MEMORY} are forgotten. At worst, that raises a needless notice. */
@@ -73,11 +74,11 @@ record Lineage(
 
     /** Returns the lineage of data that has no backup with a stamp. */
     static Lineage from(Instant unstampedFrom) {
-        return new Lineage(Map.of(), unstampedFrom, Optional.empty(), List.of());
+        return new Lineage(Map.of(), unstampedFrom, Optional.empty(), RestoreTimes.NONE, List.of());
     }
 
     private Lineage withProcesses(Map<String, Numbers> more) {
-        return merge(new Lineage(more, unstampedFrom, Optional.empty(), List.of()));
+        return merge(new Lineage(more, unstampedFrom, Optional.empty(), RestoreTimes.NONE, List.of()));
     }
 
     Standing standing(Optional<LineageStamp> stamped, Instant time, boolean hasNotice) {
@@ -143,7 +144,11 @@ record Lineage(
 
     /** Adds losses, or what has become known of them. */
     Lineage withLosses(List<ShardLoss> losses) {
-        return merge(new Lineage(Map.of(), unstampedFrom, Optional.empty(), losses));
+        return merge(new Lineage(Map.of(), unstampedFrom, Optional.empty(), RestoreTimes.NONE, losses));
+    }
+
+    Lineage withRestoreTimes(RestoreTimes more) {
+        return merge(new Lineage(Map.of(), unstampedFrom, Optional.empty(), more, List.of()));
     }
 
     /** Changes the losses that the notice names. */
@@ -177,8 +182,14 @@ record Lineage(
                 .map(BackupEntry::time)
                 .min(Comparator.naturalOrder())
                 .orElse(unstampedFrom);
+        RestoreTimes restores = backups.stream()
+                .map(BackupEntry::time)
+                .max(Comparator.naturalOrder())
+                .filter(any -> byRestore)
+                .map(restoreTimes::following)
+                .orElse(restoreTimes);
         return merge(new Lineage(
-                adopted, oldest, byRestore ? RestoreAdoption.of(backups, now) : Optional.empty(), List.of()));
+                adopted, oldest, byRestore ? RestoreAdoption.of(backups, now) : Optional.empty(), restores, List.of()));
     }
 
     /** Keeps the processes of some backups from being forgotten. */
@@ -207,6 +218,7 @@ record Lineage(
                 Collections.min(List.of(unstampedFrom, other.unstampedFrom)),
                 Stream.concat(restoreAdoption.stream(), other.restoreAdoption.stream())
                         .reduce(RestoreAdoption::merge),
+                restoreTimes.merge(other.restoreTimes),
                 ShardLoss.merge(shardLosses, other.shardLosses));
     }
 
@@ -228,6 +240,7 @@ record Lineage(
                                 .field("dismissed", process.getValue().dismissed())
                                 .field("seen_on", process.getValue().seenOn()));
         restoreAdoption.ifPresent(adoption -> json.object("restore_adoption", adoption::write));
+        restoreTimes.write(json);
         if (!shardLosses.isEmpty()) {
             json.objects("shard_losses", shardLosses, (fields, loss) -> loss.write(fields));
         }
@@ -248,6 +261,7 @@ record Lineage(
                 processes,
                 Instant.parse(json.string("unstamped_from")),
                 json.optionalObject("restore_adoption").map(RestoreAdoption::read),
+                RestoreTimes.read(json),
                 json.optionalObjects("shard_losses").orElse(List.of()).stream()
                         .map(ShardLoss::read)
                         .toList());

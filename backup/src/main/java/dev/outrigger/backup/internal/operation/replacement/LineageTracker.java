@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -163,6 +164,11 @@ public final class LineageTracker implements BackupOwnership {
                 : recent;
     }
 
+    @Override
+    public NavigableSet<Instant> restoreTimes() {
+        return state().lineage().restoreTimes().times();
+    }
+
     /** Tells whether only a first scan by this process can show if a location has backups that new or restored data has not made. */
     boolean needsScan(Location location) {
         // Until the first backup, a location that had no backups may have been mounted since.
@@ -279,6 +285,10 @@ public final class LineageTracker implements BackupOwnership {
     /** Lets the other members learn which tables this one has restored. */
     void restoreAnnounced(ReplacementState.Restored restored) throws IOException {
         replacementFile.update(replacement -> replacement.withRestored(restored));
+    }
+
+    void restoreTimesChanged(UnaryOperator<RestoreTimes> change) {
+        changeLineage(lineage -> lineage.withRestoreTimes(change.apply(lineage.restoreTimes())));
     }
 
     void restoredByNode(RecordedRestore restore) {

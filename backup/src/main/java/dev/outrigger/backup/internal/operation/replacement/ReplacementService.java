@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.spi.TableName;
@@ -47,6 +48,7 @@ public final class ReplacementService {
     private final BackupContext context;
     private final RepositoryFactory repositories;
     private final RecordedRestoreResolver resolver;
+    private final RestoreRecorder recorder;
     private final Map<Location, ForeignBackupScan> scans = new LinkedHashMap<>();
 
     private volatile Runnable listener = () -> {};
@@ -57,6 +59,7 @@ public final class ReplacementService {
     /**
      * @param locations the roots, and those of the policies
      * @param onlyRead tells where the node writes no backups
+     * @param protection the longest time for which a restore keeps backups at any location
      */
     public ReplacementService(
             LineageTracker tracker,
@@ -65,13 +68,15 @@ public final class ReplacementService {
             BackupContext context,
             RepositoryFactory repositories,
             Set<Location> locations,
-            Predicate<Location> onlyRead) {
+            Predicate<Location> onlyRead,
+            Duration protection) {
         this.tracker = tracker;
         this.sharedLineage = sharedLineage;
         this.detector = detector;
         this.context = context;
         this.repositories = repositories;
         this.resolver = new RecordedRestoreResolver(tracker, context.writer(), locations, onlyRead);
+        this.recorder = new RestoreRecorder(tracker, context.clock(), locations, protection);
         this.process = context.newToken();
         for (Location location : locations) {
             scans.put(
@@ -167,7 +172,7 @@ public final class ReplacementService {
                 ofAllTables,
                 tracker.doubt(),
                 tracker.state().hold(location).isPresent(),
-                Optional.empty());
+                tracker.state().lineage().restoreTimes().latest());
         tracker.stamped(stamp);
         return stamp;
     }
@@ -185,7 +190,9 @@ public final class ReplacementService {
                         repository.location(),
                         e);
             }
-        } else if (tracker.needsScan(repository.location()) || state.mayAdoptByRestore(repository.location())) {
+        } else if (tracker.needsScan(repository.location())
+                || recorder.needsScan(repository.location())
+                || state.mayAdoptByRestore(repository.location())) {
             try {
                 scan(repository, false);
             } catch (IOException e) {
@@ -241,7 +248,9 @@ public final class ReplacementService {
     List<BackupEntry> scan(BackupRepository repository, boolean afresh) throws IOException {
         ForeignBackupScan scan = scans.get(repository.location());
         try {
-            return scan == null ? List.of() : scan.run(repository, afresh);
+            List<BackupEntry> backups = scan == null ? List.of() : scan.run(repository, afresh);
+            recorder.scanned(repository.location(), backups);
+            return backups;
         } finally {
             changed();
         }
@@ -253,11 +262,19 @@ public final class ReplacementService {
         if (found.isEmpty()) {
             return;
         }
+        recorder.record(); // The time of the tool would use up the protection while the node is stopped.
         try {
             tracker.restoredByTool(found);
             restores.forgetRestores();
         } catch (IOException e) {
             LOG.debug("The next start records the restores of the backup tool again", e);
+        }
+    }
+
+    /** Called whenever a restore may have put a table in place. From the first live table on, retention keeps the earlier backups for a while. */
+    public void restoring(RestorePlan plan) {
+        if (plan.hasChangedLiveData() && recorder.recordOnce(plan.restore())) {
+            sharedLineage.shareSoon();
         }
     }
 

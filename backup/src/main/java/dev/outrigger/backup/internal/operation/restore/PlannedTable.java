@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param shards the ids of all shards; none in plans of the first layout, until the restore continues
  * @param bytes the length of all shards after unpacking; 0 in plans of earlier versions
  * @param wasMissing whether a member has lacked the table while it could not serve. Earlier versions ignore and drop it
+ * @param isCopy whether the table gets a new name that no table had at the request, so that it changes no live data
  * @param members the progress of each member that has started
  */
 public record PlannedTable(
@@ -32,6 +33,7 @@ public record PlannedTable(
         Set<Integer> shards,
         long bytes,
         boolean wasMissing,
+        boolean isCopy,
         SortedMap<NodeAddress, MemberProgress> members) {
 
     public PlannedTable {
@@ -40,29 +42,33 @@ public record PlannedTable(
     }
 
     static PlannedTable of(TableName source, TableName target, TableState state, Set<Integer> shards, long bytes) {
-        return new PlannedTable(source, target, state, Optional.empty(), shards, bytes, false, new TreeMap<>());
+        return new PlannedTable(source, target, state, Optional.empty(), shards, bytes, false, false, new TreeMap<>());
     }
 
     /** Returns a copy in another state. A settled table (live, failed or skipped) stays as it is. */
     public PlannedTable withState(TableState next) {
         return state.isSettled()
                 ? this
-                : new PlannedTable(source, target, next, error, shards, bytes, wasMissing, members);
+                : new PlannedTable(source, target, next, error, shards, bytes, wasMissing, isCopy, members);
     }
 
     /** Returns a copy with the shards and the size that the backup has. */
     PlannedTable withShardsOf(ManifestTable backup) {
         return new PlannedTable(
-                source, target, state, error, backup.shardIds(), backup.rawBytes(), wasMissing, members);
+                source, target, state, error, backup.shardIds(), backup.rawBytes(), wasMissing, isCopy, members);
     }
 
     PlannedTable markedMissing() {
-        return new PlannedTable(source, target, state, error, shards, bytes, true, members);
+        return new PlannedTable(source, target, state, error, shards, bytes, true, isCopy, members);
+    }
+
+    PlannedTable asCopy() {
+        return new PlannedTable(source, target, state, error, shards, bytes, wasMissing, true, members);
     }
 
     PlannedTable skipped(String reason) {
         return new PlannedTable(
-                source, target, TableState.SKIPPED, Optional.of(reason), shards, bytes, wasMissing, members);
+                source, target, TableState.SKIPPED, Optional.of(reason), shards, bytes, wasMissing, isCopy, members);
     }
 
     /** Returns a copy that has failed. A settled table stays as it is. */
@@ -74,7 +80,8 @@ public record PlannedTable(
     PlannedTable abandoned(TableState end, String reason) {
         return state.isSettled()
                 ? this
-                : new PlannedTable(source, target, end, Optional.of(reason), shards, bytes, wasMissing, members);
+                : new PlannedTable(
+                        source, target, end, Optional.of(reason), shards, bytes, wasMissing, isCopy, members);
     }
 
     /** Returns a copy with shards that a member has staged. No member can join once the table is live. */
@@ -99,7 +106,7 @@ public record PlannedTable(
     private PlannedTable with(NodeAddress member, MemberProgress progress) {
         SortedMap<NodeAddress, MemberProgress> more = new TreeMap<>(members);
         more.put(member, progress);
-        return new PlannedTable(source, target, state, error, shards, bytes, wasMissing, more);
+        return new PlannedTable(source, target, state, error, shards, bytes, wasMissing, isCopy, more);
     }
 
     /** Tells whether the restore has given the table up, so that members may have staged files to remove. */

@@ -150,6 +150,11 @@ public record RestorePlan(
                 .collect(Collectors.toSet());
     }
 
+    /** Tells whether the restore has replaced a table, or has brought one back under its own name. */
+    public boolean hasChangedLiveData() {
+        return tables.stream().anyMatch(table -> table.state() == TableState.LIVE && !table.isCopy());
+    }
+
     /** Returns a table by its name after the restore. */
     public Optional<PlannedTable> table(TableName target) {
         return tables.stream().filter(table -> table.target().equals(target)).findFirst();
@@ -214,6 +219,9 @@ public record RestorePlan(
         if (table.wasMissing()) {
             json.field("was_missing", true);
         }
+        if (table.isCopy()) {
+            json.field("is_copy", true);
+        }
     }
 
     /** @throws RuntimeException if the plan is malformed, or of a later version */
@@ -267,6 +275,7 @@ public record RestorePlan(
                 shards,
                 table.optionalLong("bytes").orElse(0),
                 table.optionalBoolean("was_missing").orElse(false),
+                table.optionalBoolean("is_copy").orElse(false),
                 members);
     }
 

@@ -246,7 +246,9 @@ public final class RestorePlanner {
             if (state == TableState.STAGING) {
                 requireRestorable(target);
             }
-            PlannedTable planned = PlannedTable.of(source.name(), target, state, source.shardIds(), source.rawBytes());
+            PlannedTable whole = PlannedTable.of(source.name(), target, state, source.shardIds(), source.rawBytes());
+            boolean isCopy = !target.equals(source.name()) && !context.target().exists(target);
+            PlannedTable planned = isCopy ? whole.asCopy() : whole;
             tables.add(noTable.map(why ->
                             planned.skipped("The directory of this name is no table on this node, and stays as it is: "
                                     + why + ". If you need its data, " + otherPlace()))

@@ -8,11 +8,14 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * The backup policies of all locations. Only the {@link JobRestrictions} change.
@@ -146,6 +149,14 @@ public record ConfiguredPolicies(
     /** Returns the schedule of the backups at a location, even while they are paused. */
     public Optional<Schedule> schedule(Location location) {
         return at(location).flatMap(RetentionRule::schedule);
+    }
+
+    /** Returns the longest time for which a restore keeps the earlier backups at any location. */
+    public Duration longestRestoreProtection() {
+        return policies.stream()
+                .flatMap(policy -> RetentionRule.schedule(policy).stream())
+                .map(schedule -> schedule.ageOfLast(1).longest().multipliedBy(2))
+                .reduce(Duration.ofDays(7), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     /** Returns the locations that have a policy. */

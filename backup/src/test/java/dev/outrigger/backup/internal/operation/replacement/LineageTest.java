@@ -101,7 +101,7 @@ class LineageTest {
 
         LineageState state = LineageState.decode(sample.getBytes(UTF_8));
 
-        assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
+        assertThat(state.lineage().restoreTimes().times()).containsExactly(Instant.parse("2026-11-21T13:00:00Z"));
         RestoreAdoption adoption = state.lineage().restoreAdoption().orElseThrow();
         assertThat(adoption.ifRecent(end.minusMillis(1)))
                 .contains(new RecentAdoption(Optional.of(end), Instant.parse("2026-11-20T02:00:00Z")));

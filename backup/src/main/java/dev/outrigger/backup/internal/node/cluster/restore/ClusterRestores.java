@@ -135,6 +135,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     @Override
     public void maintainClaims(RestorePlans.Listing found) throws IOException {
         heldBack.retainAll(found.plans().stream().map(RestorePlan::restore).toList());
+        found.plans().forEach(services.replacement()::restoring);
         services.order().observe(found);
         leases.maintain(found);
     }
@@ -201,6 +202,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     @Override
     public void endProtection(RestorePlan plan) {
+        services.replacement().restoring(plan);
         services.protection().end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
     }
 
