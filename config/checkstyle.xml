@@ -53,11 +53,6 @@
         <!-- Packages that no host can import: there a name may be enough. -->
         <property name="files" value="[/\\](examples|internal|accesslog|concurrent|library|log|openapi|store|admin|scrape|jobs|ops[/\\](cluster|health))[/\\]"/>
     </module>
-    <!-- The constructor with nine parameters was that of the record in a release, so it must stay. -->
-    <module name="SuppressionSingleFilter">
-        <property name="checks" value="ParameterNumber"/>
-        <property name="files" value="[/\\]BackupPolicy\.java"/>
-    </module>
     <!-- MBeans have attributes of the type Date. -->
     <module name="SuppressionSingleFilter">
         <property name="checks" value="IllegalType"/>

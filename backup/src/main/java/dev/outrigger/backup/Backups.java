@@ -378,6 +378,7 @@ public final class Backups implements Extension, AutoCloseable {
 
     private List<FindingSource> findingSources() {
         List<FindingSource> sources = new ArrayList<>();
+        sources.add(upkeepCheck.retentionFindings());
         return sources;
     }
 
@@ -386,8 +387,6 @@ public final class Backups implements Extension, AutoCloseable {
         if (startCalled.get() && policies.restrictions().active().pause()) {
             scheduled = false;
             schedule(); // Cancels what was planned without the pause.
-        } else if (started) {
-            recordKeepSettings();
         }
         sidecarWait.end();
     }
@@ -400,15 +399,6 @@ public final class Backups implements Extension, AutoCloseable {
         return latest.describeFailures()
                 .map(failures -> Sentences.join(summary, failures))
                 .orElse(summary);
-    }
-
-    /** Submits cleanups, which record the {@code keep} settings. The startup cleanups may have run before the sidecar's settings were known. */
-    private void recordKeepSettings() {
-        try {
-            policies.locations().forEach(storedBackups::submitCleanupOnce);
-        } catch (TaskRefusedException | TaskStoreException e) {
-            scheduled = false; // The check of the state directory tries it again.
-        }
     }
 
     private AllLocationsListing.Node node() {

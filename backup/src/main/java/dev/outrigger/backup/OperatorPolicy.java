@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
-import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlannedTimes;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.internal.BackupSettings;
@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The operator's settings for the backup policy. A later value replaces an earlier one. Used by one thread. */
 final class OperatorPolicy {
@@ -45,6 +46,7 @@ final class OperatorPolicy {
     private final Value<Duration> keepFor = new Value<>();
     private final Map<KeepSetting, Value<String>> periods = new EnumMap<>(KeepSetting.class);
     private final Value<Integer> seriesLength = new Value<>();
+    private final Value<Set<TableName>> mayShrink = new Value<>();
     private boolean paused;
 
     /**
@@ -77,6 +79,7 @@ final class OperatorPolicy {
             periods.computeIfAbsent(period, any -> new Value<>())
                     .read(settings, period.setting(), text -> text, period::addTo);
         }
+        mayShrink.read(settings, Setting.BACKUP_MAY_SHRINK, OperatorPolicy::tables, (policy, any) -> {});
         seriesLength.read(settings, Setting.BACKUP_INCREMENTAL, Integer::valueOf, BackupPolicy::incremental);
         settings.ifSet(Setting.BACKUP_PAUSED, word -> paused = !TypedValues.is(word, "none") && TypedValues.flag(word));
     }
@@ -119,7 +122,7 @@ final class OperatorPolicy {
      */
     ConfiguredPolicies applyTo(List<BackupPolicy> ofHost, List<Location> roots) {
         if (isEmpty()) {
-            return new ConfiguredPolicies(ofHost, paused, Optional.empty());
+            return new ConfiguredPolicies(ofHost, paused);
         }
         String names = String.join(", ", given);
         if (ofHost.size() > 1) {
@@ -142,9 +145,9 @@ final class OperatorPolicy {
                         new InvalidValueException("backup-location: none", "the directory or bucket for " + names));
         BackupPolicy code = ofHost.isEmpty() ? BackupPolicy.at(where) : ofHost.get(0);
         BackupPolicy policy = change(code, where);
-        ForgottenSettingGuard keeping = new ForgottenSettingGuard(policy, code, KeepSetting.among(given));
+
         try {
-            return new ConfiguredPolicies(List.of(policy), paused, Optional.of(keeping));
+            return new ConfiguredPolicies(List.of(policy), paused);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     e.getMessage() + ". Set backup-at, backup-every or backup-keep-last, or backup-keep-for=none", e);
@@ -171,7 +174,8 @@ final class OperatorPolicy {
                         verifyAt.over(times.verifications()),
                         proveAt.over(times.rehearsals()),
                         latestDelay.over(times.latestDelay())),
-                code.keepPeriods());
+                code.keepPeriods(),
+                mayShrink.over(code.shrinkingTables(), Set.of()));
         for (Map.Entry<KeepSetting, Value<String>> period : periods.entrySet()) {
             if (period.getValue().isSet) {
                 policy = period.getKey().addTo(policy, period.getValue().value.orElse("0"));
@@ -201,6 +205,10 @@ final class OperatorPolicy {
             throw new InvalidValueException("the unit is not clear", "hours or days, such as 36h or 180d");
         }
         return duration(text);
+    }
+
+    private static Set<TableName> tables(String text) {
+        return TypedValues.list(text).stream().map(TableName::new).collect(Collectors.toSet());
     }
 
     private static ZoneId zone(String text) {

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The values that the backups of a node use, wherever they came from. A setting is in effect if it would change none of them, so the code
@@ -141,11 +140,6 @@ final class SettingsInEffect {
         return !operator.isEmpty()
                 && policiesMeantBy(given).stream()
                         .allMatch(policy -> meanTheSame(operator.change(policy, policy.location()), policy));
-    }
-
-    /** Returns the locations of the policies with which the given settings are compared. */
-    Set<String> locationsMeantBy(BackupSettings given) {
-        return policiesMeantBy(given).stream().map(BackupPolicy::location).collect(Collectors.toSet());
     }
 
     /** Returns the policy at the given location, or else all. If the host has no policy, returns one that sets nothing. */

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 
 /**
  * Finds the settings that the sidecar was given, and whose values the backups do not use. Reports them as the check
@@ -49,10 +48,7 @@ final class UnusedSettings implements HealthCheck {
         restrictions.activate(new JobRestrictions.Active(
                 clearRefusal(values),
                 TypedValues.is(values.getOrDefault(Setting.BACKUP_PAUSED, ""), "true"),
-                retentionStop(values.keySet()),
-                Optional.of(new JobRestrictions.InEffect(
-                        used.stream().map(BackupSettings::name).collect(Collectors.toSet()),
-                        inEffect.locationsMeantBy(given)))));
+                retentionStop(values.keySet())));
         unused = Set.copyOf(values.keySet());
         isIdentityFileUsed = identityFile == null ? () -> true : inEffect.keys().identityTest(identityFile);
     }

@@ -5,6 +5,7 @@ import { ADMIN, readAgain } from './api.js';
 import * as backup from './backup.js';
 import { added, advice, condition, isAfterLoss, link, may, provenAt, writer } from './catalog.js';
 import { h } from './dom.js';
+import * as findings from './findings.js';
 import * as job from './job.js';
 import { encryption, isOnlyChecked, lock, missingKey } from './keys.js';
 import { policies, scheduleWarnings } from './policy.js';
@@ -26,18 +27,18 @@ export const documents = () => ({ backups: `${ADMIN}backups?limit=${limit}&cache
 
 /** What the overview reads every few seconds. It reads the backups that soon only after a job, which may have changed them. */
 export const overview = {
-    documents: () => running.documents,
+    documents: () => ({ ...running.documents, ...findings.documents }),
     followUps: (/** @type {State} */ state) => (running.hasJobEnded(state) ? documents() : {}),
 };
 
 /** @type {(state: State) => unknown[]} */
-export const notice = state => [replacementNotice(state), ...restoreWarnings(state), scheduleWarnings(state)];
+export const notice = state => [replacementNotice(state), findings.findings(state), ...restoreWarnings(state), scheduleWarnings(state)];
 
 export const views = {
     backups: {
         title: 'Backups',
         isHere: (/** @type {State} */ state) => Boolean(state.status),
-        documents: () => ({ ...documents(), ...job.lists, ...running.documents }),
+        documents: () => ({ ...documents(), ...job.lists, ...running.documents, ...findings.documents }),
         // Jobs show even while a location keeps the list of backups waiting.
         render: (/** @type {State} */ state) => [running.runningJobs(state), catalogAndJobs(state)],
     },

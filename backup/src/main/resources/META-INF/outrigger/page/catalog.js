@@ -68,6 +68,7 @@ import { ago, bytes, dateTime } from './text.js';
  * @property {{ may_write: boolean, cluster: { members: number } | null }} [status]
  * @property {{ checks: Record<string, { details?: { restore_warnings?: string[] } }> }} [health]
  * @property {Catalog} [backups]
+ * @property {{ findings: import('./findings.js').Finding[], omitted: number }} [findings]
  * @property {import('./backup.js').Details} [backup]
  * @property {import('./job.js').Job} [job]
  * @property {{ jobs: import('./job.js').Job[] }} [jobs]

@@ -7,13 +7,11 @@ import static dev.outrigger.backup.TestNode.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
@@ -24,9 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -196,23 +192,16 @@ class ClusterReplacementTest {
         assertThat(idsAfterTheRuleOf("n1")).containsExactly("real-2");
     }
 
-    private Optional<RecentAdoption> adoptionOf(String member) {
-        return cluster.node(member).backups.ownership().recentAdoption(Location.parse(TEST_LOCATION));
-    }
-
     @Test
-    void anAdoptionIsRecentForAllMembersAndForOneThatJoinsLater() throws Exception {
-        Instant backedUp = cluster.clock.instant();
+    void aRestoreKeepsTheEarlierBackupsAtAllMembersAndAtOneThatJoinsLater() throws Exception {
         loseTheDisks("n1", "n2", "n3");
         TestCluster.Node n2 = cluster.node("n2");
         n2.await(jobIdOf(n2.post("/restore", backupRequest("real", "\"restore_mode\":\"overwrite\""))), "completed");
-        RecentAdoption adoption =
-                new RecentAdoption(Optional.of(cluster.clock.instant().plus(Duration.ofDays(7))), backedUp);
         loseTheDisks("n3");
+        backUp("n3", "after");
 
         for (String member : List.of("n1", "n2", "n3")) {
-            idsAfterTheRuleOf(member);
-            assertThat(adoptionOf(member)).as(member).contains(adoption);
+            assertThat(idsAfterTheRuleOf(member)).as(member).containsExactly("after", "real");
         }
     }
 
@@ -286,6 +275,5 @@ class ClusterReplacementTest {
         awaitAnswer(upgraded ? "\"state\":null" : "\"clear\":[\"s3://bucket\",\"" + TEST_LOCATION, "n3");
         assertThat(cluster.node("n3").get("/replacement")).contains("\"replacement\":null");
         assertThat(statusOf("n3")).isEqualTo(HealthStatus.HEALTHY);
-        assertThat(adoptionOf("n3")).isEmpty();
     }
 }

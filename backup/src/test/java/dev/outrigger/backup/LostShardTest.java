@@ -14,7 +14,6 @@ import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthStatus;
@@ -200,8 +199,6 @@ class LostShardTest {
         awaitAnswer(NO_NOTICE, ALL);
         assertThat(records("hold")).containsExactly("2~5");
         assertThat(keptBy("n1")).contains("monday");
-        assertThat(cluster.node("n1").backups.ownership().recentAdoption(Location.parse(TEST_LOCATION)))
-                .isEmpty();
 
         backUp("n2", "real-1", "real-2");
         assertThat(keptBy("n2")).containsExactly("real-2", "real-1");

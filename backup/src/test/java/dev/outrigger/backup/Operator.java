@@ -74,6 +74,16 @@ record Operator(TestNode node, String location) {
         return follow(node.delete("/backups/" + id + "?location=" + location + options));
     }
 
+    /** Accepts the findings of some reasons, waits for the cleanup, and returns their messages. */
+    List<String> acknowledge(String... reasons) {
+        String answer = node.post("/acknowledgements", "{\"reasons\":[\"" + String.join("\",\"", reasons) + "\"]}");
+        assertThat(answer).startsWith("200 ");
+        awaitIdle();
+        return json(answer).objects("acknowledged").stream()
+                .map(finding -> finding.string("message"))
+                .toList();
+    }
+
     private JsonObject follow(String answer) {
         assertThat(answer).startsWith("20");
         awaitIdle();

@@ -71,7 +71,7 @@ class ReleasedRetentionTest {
     }
 
     @Test
-    void eachSettingInAKeepRecordKeepsBackupsUntilItIsGivenAgain() throws Exception {
+    void eachSettingInAKeepRecordKeepsBackupsUntilTheStricterRuleIsAcknowledged() throws Exception {
         for (String forgotten : LOWEST) {
             TestFiles.link(samples.resolve("keep"), samples.resolve(forgotten));
             try (ConfiguredNode host = load(forgotten)) {
@@ -80,6 +80,8 @@ class ReleasedRetentionTest {
                 assertThat(host.backups()).as(forgotten).containsOnly("older", "newer", "newest");
 
                 start(host, LOWEST.stream());
+                assertThat(host.backups()).as(forgotten).hasSize(3);
+                host.operator.acknowledge("stricter-rule");
                 assertThat(host.backups()).as(forgotten).containsOnly("newest");
             }
         }

@@ -5,6 +5,7 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
@@ -96,16 +97,22 @@ class RetentionPreviewTest {
         assertThat(preview("").longValue("keep_count"))
                 .as("with the node's own rule")
                 .isEqualTo(5);
-        assertThat(ids(preview, "delete"))
-                .isNotEmpty()
-                .hasSize(5 - ids(preview, "keep").size());
+        assertThat(ids(preview, "delete")).isEmpty();
+        List<String> forGood = preview.objects("keep").stream()
+                .filter(backup -> !backup.string("reason").contains("stricter-rule"))
+                .map(backup -> backup.string("backup_id"))
+                .toList();
+        assertThat(forGood).hasSizeLessThan(5);
+        assertThat(preview.string("message")).contains("It would delete " + (5 - forGood.size()) + " more once");
         start(query.split("&"));
-        assertThat(host.backups()).containsExactlyInAnyOrderElementsOf(ids(preview, "keep"));
+        assertThat(host.backups()).hasSize(5);
+        host.operator.acknowledge("stricter-rule");
+        assertThat(host.backups()).containsExactlyInAnyOrderElementsOf(forGood);
     }
 
     @Test
     void reasonsNameTheSettings() throws Exception {
-        start();
+        start("paused=true");
         backUpEverySixDays();
         host.node.backUp("by-hand");
 
@@ -115,7 +122,7 @@ class RetentionPreviewTest {
                 .isEqualTo("With backup-keep-last=2, backup-keep-for=13d, backup-keep-monthly=1, a cleanup would now"
                         + " delete 2 of this node's backups and keep 4. A manual backup stays until you delete it,"
                         + " unless its request has set the field rule to default."
-                        + " This is a preview, and nothing was changed.");
+                        + " For now, " + ConfiguredPolicies.PAUSED + ". This is a preview, and nothing was changed.");
         assertThat(ids(preview, "delete")).containsExactly("b2", "b1");
         assertThat(reasons(preview))
                 .containsExactly(
@@ -143,16 +150,6 @@ class RetentionPreviewTest {
                         "b1",
                         "stays: backup-keep-for=7d (no good backup of this rule is newer, and the schedule makes 168 in that time)");
         assertThat(preview("").string("message")).contains("For now, backups are paused by the setting backup-paused");
-    }
-
-    @Test
-    void aForgottenSettingKeepsBackupsUntilThePreviewNamesIt() throws Exception {
-        start("keep-monthly=2");
-        backUpEverySixDays();
-        start();
-
-        assertThat(ids(preview("keep_last=1"), "keep")).containsExactly("b5", "b1");
-        assertThat(ids(preview("keep_last=1&keep_monthly=none"), "keep")).containsExactly("b5");
     }
 
     @Test

@@ -79,6 +79,8 @@ public enum Setting {
     BACKUP_KEEP_MONTHLY("a whole number of months >= 0, or none"),
     /** How many yearly backups are kept. */
     BACKUP_KEEP_YEARLY("a whole number of years >= 0, or none"),
+    /** The tables that drain by design, so that retention does not take their shrinking for an accident. */
+    BACKUP_MAY_SHRINK("names of tables with commas between them, or none"),
     /** How many incremental backups share their data at most. */
     BACKUP_INCREMENTAL("the number of backups in a series, 2 to 1000, or none"),
     /** Whether schedules and retention rules are paused. */

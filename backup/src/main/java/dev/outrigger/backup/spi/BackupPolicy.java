@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Schedules the backups at one location: how often they are made and verified, and how long they are kept. Immutable:
@@ -16,7 +19,8 @@ import java.util.function.Consumer;
  *
  * <p>Retention deletes only backups that the same writer has made for the same
  * {@linkplain #rule(String) retention rule}. These are the scheduled backups, and the backups whose request names the
- * rule. It never deletes the last good copy of a table.
+ * rule. It never deletes the last good copy of a table. It also keeps backups after a restore, after a table has
+ * shrunk, and after the rule has become stricter. A stricter rule applies once an operator has acknowledged it.
  *
  * @param location of the backups
  * @param rule the name of the retention rule
@@ -30,6 +34,7 @@ import java.util.function.Consumer;
  *     backups
  * @param times the schedules by the calendar
  * @param keepPeriods the retention by the calendar
+ * @param shrinkingTables the tables that {@linkplain #mayShrink may shrink}
  */
 public record BackupPolicy(
         String location,
@@ -42,7 +47,8 @@ public record BackupPolicy(
         Optional<Duration> keepFor,
         OptionalInt seriesLength,
         PlannedTimes times,
-        KeptPeriods keepPeriods) {
+        KeptPeriods keepPeriods,
+        Set<TableName> shrinkingTables) {
 
     private static final String DEFAULT_RULE = "default";
     static final int MAX_SERIES_LENGTH = 1_000;
@@ -66,6 +72,7 @@ public record BackupPolicy(
         requireOneSchedule("verify", verifyEvery, times.verifications());
         requireOneSchedule("prove", proveEvery, times.rehearsals());
         requireNonNull(keepPeriods, "keepPeriods");
+        shrinkingTables = Set.copyOf(shrinkingTables);
         requireNonNull(keepLast, "keepLast");
         requireNonNull(jitter, "jitter");
         if (jitter.isNegative() || jitter.compareTo(MAX) > 0) {
@@ -79,44 +86,6 @@ public record BackupPolicy(
             throw new InvalidValueException(
                     "incremental: " + length, "2 to " + MAX_SERIES_LENGTH + " backups in a series");
         }
-    }
-
-    /** Creates a policy that has no calendar settings. */
-    public BackupPolicy(
-            String location,
-            String rule,
-            Optional<Duration> backupInterval,
-            Duration jitter,
-            Optional<Duration> verifyEvery,
-            Optional<Duration> proveEvery,
-            OptionalInt keepLast,
-            Optional<Duration> keepFor,
-            OptionalInt seriesLength) {
-        this(
-                location,
-                rule,
-                backupInterval,
-                jitter,
-                verifyEvery,
-                proveEvery,
-                keepLast,
-                keepFor,
-                seriesLength,
-                PlannedTimes.NONE,
-                KeptPeriods.NONE);
-    }
-
-    /** Creates a policy that makes full backups and has no calendar settings. */
-    public BackupPolicy(
-            String location,
-            String rule,
-            Optional<Duration> backupInterval,
-            Duration jitter,
-            Optional<Duration> verifyEvery,
-            Optional<Duration> proveEvery,
-            OptionalInt keepLast,
-            Optional<Duration> keepFor) {
-        this(location, rule, backupInterval, jitter, verifyEvery, proveEvery, keepLast, keepFor, OptionalInt.empty());
     }
 
     /**
@@ -135,7 +104,11 @@ public record BackupPolicy(
                 Optional.empty(),
                 Optional.empty(),
                 OptionalInt.empty(),
-                Optional.empty());
+                Optional.empty(),
+                OptionalInt.empty(),
+                PlannedTimes.NONE,
+                KeptPeriods.NONE,
+                Set.of());
     }
 
     /**
@@ -370,6 +343,19 @@ public record BackupPolicy(
      */
     public BackupPolicy keepYearly(int years) {
         return with(draft -> draft.yearly = years);
+    }
+
+    /**
+     * Names the tables that drain by design, such as a queue or a cache. Replaces the names of an earlier call.
+     *
+     * <p>Default: none. If a backup has any other table at under a tenth of an earlier copy of at least 1 MiB, the
+     * backups from before that stay, and a check fails until an operator accepts the new size.
+     *
+     * @throws IllegalArgumentException if a name is malformed
+     */
+    public BackupPolicy mayShrink(String... tables) {
+        Set<TableName> names = Stream.of(tables).map(TableName::new).collect(Collectors.toSet());
+        return with(draft -> draft.shrinkingTables = names);
     }
 
     /**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** The values of a {@link BackupPolicy} while one of its setters changes them. Used by one thread. */
 final class PolicyDraft {
@@ -26,6 +27,7 @@ final class PolicyDraft {
     int weekly;
     int monthly;
     int yearly;
+    Set<TableName> shrinkingTables;
 
     PolicyDraft(BackupPolicy policy) {
         location = policy.location();
@@ -46,6 +48,7 @@ final class PolicyDraft {
         weekly = policy.keepPeriods().weekly();
         monthly = policy.keepPeriods().monthly();
         yearly = policy.keepPeriods().yearly();
+        shrinkingTables = policy.shrinkingTables();
     }
 
     BackupPolicy toPolicy() {
@@ -60,6 +63,7 @@ final class PolicyDraft {
                 keepFor,
                 seriesLength,
                 new PlannedTimes(zone, backupTimes, verifyTimes, proveTimes, latestDelay),
-                new KeptPeriods(daily, weekly, monthly, yearly));
+                new KeptPeriods(daily, weekly, monthly, yearly),
+                shrinkingTables);
     }
 }

@@ -3,7 +3,6 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.retention.CalendarRule;
-import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -33,13 +32,15 @@ final class ForgottenSettings {
     /** The settings of one process, and the rule that it must obey. */
     static final class Start {
 
-        final ForgottenSettingGuard settings;
+        final BackupPolicy settings;
+        final Set<KeepSetting> given;
         final Deleter deleter;
         private final WriterName writer;
         private boolean finished;
 
-        private Start(ForgottenSettingGuard settings, Deleter deleter, WriterName writer) {
+        private Start(BackupPolicy settings, Set<KeepSetting> given, Deleter deleter, WriterName writer) {
             this.settings = settings;
+            this.given = given;
             this.deleter = deleter;
             this.writer = writer;
         }
@@ -66,7 +67,7 @@ final class ForgottenSettings {
         Set<KeepSetting> binding = EnumSet.noneOf(KeepSetting.class);
         starts.stream()
                 .filter(start -> start.writer.equals(writer.name()) && start.hasRecorded())
-                .forEach(start -> binding.addAll(start.settings.given()));
+                .forEach(start -> binding.addAll(start.given));
         if (!Collections.disjoint(given, PERIODS) && !binding.contains(KeepSetting.TIME_ZONE)) {
             // A zone that comes after the periods is a change of the rule, which may delete what they have kept in UTC.
             given.add(KeepSetting.TIME_ZONE);
@@ -78,7 +79,8 @@ final class ForgottenSettings {
             simulation.occur(Fault.FORGOTTEN_SETTINGS, writer.name() + " has only " + given);
         }
         Start start = new Start(
-                new ForgottenSettingGuard(policy(own), policy(only(Set.of(), own)), given),
+                policy(own),
+                given,
                 Deleter.rule(new SimulatedWriter(writer.name(), writer.tables(), expected, writer.isCluster()), checks),
                 writer.name());
         starts.add(start);

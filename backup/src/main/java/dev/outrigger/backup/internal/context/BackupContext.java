@@ -66,8 +66,7 @@ public record BackupContext(
 
     /** Returns the request that accepts a finding and no other, for messages. */
     public String acknowledgeRequest(Finding finding) {
-        return request("POST", Acknowledgement.PATH) + " with "
-                + Acknowledgement.bodyFor(finding.reason(), finding.location(), finding.table());
+        return Acknowledgement.describe(names.get(), finding.reason(), finding.location(), finding.table());
     }
 
     /** Returns 32 random hexadecimal digits. */

@@ -38,11 +38,6 @@ public interface BackupOwnership {
         return of(stamp, time, false) == Standing.FOREIGN;
     }
 
-    /** Returns the adoption at a location that a restore has made in the last 7 days, or may still make. */
-    default Optional<RecentAdoption> recentAdoption(Location location) {
-        return Optional.empty();
-    }
-
     /** Returns when restores have replaced or brought back live tables. No time is before a backup that existed at its restore. */
     default NavigableSet<Instant> restoreTimes() {
         return Collections.emptyNavigableSet();

@@ -81,8 +81,9 @@ public final class BackupTask extends JobAttempt {
             throw late;
         }
         CrossAttemptState snapshots = waiting.resume(control.task().id());
-        BackupOutcome outcome =
-                new RestoreSpaceForecast(services, control.task().id()).addWarning(write(snapshots));
+        BackupOutcome outcome = new RestoreSpaceForecast(
+                        services, control.task().id())
+                .addWarning(new ShrunkTableWarning(services, request.location()).addTo(write(snapshots)));
         BackupResult result = BackupResult.of(outcome, control.task().id(), snapshots.statistics());
         if (outcome.outcome() == JobOutcome.FAILED) {
             throw failed(SavedAttemptData.ended(result.encode()), describeFailure(outcome));

@@ -11,10 +11,10 @@ import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.CompletedTestRestore;
-import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SeriesSize;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskContext;
@@ -115,8 +115,8 @@ public final class CleanupTask extends StoredBackupTask {
     }
 
     private List<BackupId> expire(BackupExpiration expiration) throws IOException {
-        Optional<ForgottenSettingGuard> settings = services.policies().activeKeepSettings(request.location());
-        return settings.isPresent() ? expiration.run(settings.get()) : expiration.run(Optional.empty());
+        Optional<BackupPolicy> policy = services.policies().active(request.location());
+        return policy.isPresent() ? expiration.run(policy.get()) : expiration.run(Optional.empty());
     }
 
     private Optional<String> suspensionWarning() {

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of one generation of the record of an operator's {@code keep} settings: {@code {writer}~keep~{rule}~{generation}.json}.
+ * The name of one generation of the keep record: {@code {writer}~keep~{rule}~{generation}.json}.
  *
  * @param writer in the form for file names
  * @param rule the name of the retention rule
@@ -28,6 +28,11 @@ public record KeepRecordName(String writer, String rule, long generation) implem
     /** Returns the name prefix of all generations. */
     public static String prefix(WriterName writer, RuleName rule) {
         return writer.encoded() + "~keep~" + rule + "~";
+    }
+
+    /** Returns the name of the following generation. */
+    public KeepRecordName next() {
+        return new KeepRecordName(writer, rule, generation + 1);
     }
 
     @Override

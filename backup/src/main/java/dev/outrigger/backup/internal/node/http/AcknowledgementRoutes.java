@@ -110,6 +110,7 @@ public final class AcknowledgementRoutes {
     }
 
     private Response list(Request request) {
+        request.notes().periodic(); // The status page polls.
         List<Finding> findings =
                 sources.stream().flatMap(source -> source.findings().stream()).toList();
         return Response.json(200, JsonWriter.object(json -> write(json, "findings", findings)));

@@ -5,8 +5,6 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.operation.catalog.RetentionPreview;
 import dev.outrigger.backup.internal.operation.catalog.RetentionPreview.Entry;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
-import dev.outrigger.backup.internal.repository.retention.DeferredSettings;
-import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -129,15 +127,15 @@ public final class RetentionRoute {
     private Response preview(Request request) throws IOException, RejectedRequestException {
         Map<String, String> values = values(request);
         Location location = request.query().has("location") ? CatalogRoutes.location(request) : defaults.onlyLocation();
-        ForgottenSettingGuard settings = settings(location, values);
+        BackupPolicy policy = policy(location, values);
         request.notes().operation("preview retention").backend(location.toString());
         // A location without a policy must not appear in the metrics just because somebody has asked about it.
         BackupSummaryCache remembered = services.policies().at(location).isPresent()
                 ? services.metrics().at(location).ownBackups()
                 : new BackupSummaryCache();
         RetentionPreview preview = services.repositories()
-                .ask(location, repository -> RetentionPreview.of(services.backup(), repository, settings, remembered));
-        return Response.json(200, encode(preview, settings.policy(), KeepSetting.among(values.keySet())));
+                .ask(location, repository -> RetentionPreview.of(services.backup(), repository, policy, remembered));
+        return Response.json(200, encode(preview, policy, KeepSetting.among(values.keySet())));
     }
 
     /** Returns the values by the names of their settings. Ignores nothing, since the operator would then trust the preview of another rule. */
@@ -171,21 +169,19 @@ public final class RetentionRoute {
                 .findFirst();
     }
 
-    /** Returns the settings that the node would have after a restart with these values. */
-    private ForgottenSettingGuard settings(Location location, Map<String, String> values)
-            throws RejectedRequestException {
+    /** Returns the policy that the node would have after a restart with these values. */
+    private BackupPolicy policy(Location location, Map<String, String> values) throws RejectedRequestException {
         List<Location> withPolicy = services.policies().locations();
         if (!withPolicy.isEmpty() && !withPolicy.contains(location)) {
             throw ErrorMapping.malformed("No keep setting applies at " + location
                     + ", since it has no policy. Preview a location" + " that has one: "
                     + withPolicy.stream().map(Location::toString).collect(Collectors.joining(", ")));
         }
-        ForgottenSettingGuard present = services.policies()
-                .keepSettings(location)
-                .orElseGet(() -> ForgottenSettingGuard.unchanged(BackupPolicy.at(location.toString())));
-        BackupPolicy changed = ErrorMapping.parse(() -> applySettings.apply(present.policy(), Settings.of(values)));
+        BackupPolicy present = services.policies().at(location).orElseGet(() -> BackupPolicy.at(location.toString()));
+        BackupPolicy changed = ErrorMapping.parse(() -> applySettings.apply(present, Settings.of(values)));
         try {
-            return present.with(changed, KeepSetting.among(values.keySet()));
+            RetentionRule.of(changed);
+            return changed;
         } catch (IllegalArgumentException e) {
             throw ErrorMapping.malformed("Without a schedule, keep_for needs keep_last beside it, since no clock alone"
                     + " deletes a backup. Add keep_last, or keep_for=none.");
@@ -225,7 +221,10 @@ public final class RetentionRoute {
                         + " of this node's backups and keep "
                         + (preview.backups().size() - deleted),
                 notAsked(rule, asked),
-                rule.deferred().map(DeferredSettings::describe).orElse(""),
+                preview.keptByEarlierRule() == 0
+                        ? ""
+                        : "It would delete " + preview.keptByEarlierRule()
+                                + " more once you have acknowledged the stricter rule",
                 services.policies().locations().isEmpty()
                         ? "This node has no policy yet, so the preview assumes backup-location=" + policy.location()
                         : "",

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.RecentAdoption;
+import dev.outrigger.backup.internal.context.Finding;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
@@ -9,8 +9,10 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
+import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.Retention;
+import dev.outrigger.backup.internal.repository.retention.RetentionFindings;
+import dev.outrigger.backup.internal.repository.retention.RetentionText;
 import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
@@ -32,6 +34,9 @@ final class LocationProblemScan {
     /** One hold is normal between the loss of a disk and the restore, and the replacement notice already reports it. */
     private static final int MAX_HOLDS = 1;
 
+    /** Each of thousands of tables can shrink at once, and a check has room for a few. */
+    private static final int MAX_PROBLEMS = 5;
+
     private static final String REMEDY_FOR_DAMAGE =
             "Put back an intact copy of that manifest. If there is none, make a new"
                     + " backup, and then delete the damaged one with last=true, which skips the check for the last copy of a table.";
@@ -41,6 +46,7 @@ final class LocationProblemScan {
     private final BackupRepository repository;
     private final Location location;
     private final List<UpkeepProblem> found = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
     private final Set<TableName> tables = new HashSet<>();
 
     LocationProblemScan(JobServices services, BackupRepository repository) {
@@ -50,30 +56,27 @@ final class LocationProblemScan {
         this.location = repository.location();
     }
 
-    List<UpkeepProblem> run() throws IOException {
-        found.addAll(new ChangedFileProblems(context, repository).find());
-        Optional<ForgottenSettingGuard> settings = services.policies().keepSettings(location);
-        if (settings.isPresent()) {
-            findInBackups();
+    /** @param findings those that wait for an acknowledgement, also if they are no problem yet */
+    record Result(List<UpkeepProblem> problems, List<Finding> findings) {
+
+        boolean isEmpty() {
+            return problems.isEmpty() && findings.isEmpty();
         }
-        findForgotten(
-                settings.orElseGet(() -> ForgottenSettingGuard.unchanged(BackupPolicy.at(location.toString()))),
-                settings.isPresent()
-                        ? ""
-                        : ". The node has no policy for that location, so also set backup-location=" + location
-                                + ", and the schedule if you want one");
-        return List.copyOf(found);
     }
 
-    private void findInBackups() throws IOException {
+    Result run() throws IOException {
+        found.addAll(new ChangedFileProblems(context, repository).find());
+        Optional<BackupPolicy> policy = services.policies().at(location);
+        if (policy.isPresent()) {
+            findInBackups(policy.get());
+        }
+        return new Result(List.copyOf(found), List.copyOf(findings));
+    }
+
+    private void findInBackups(BackupPolicy policy) throws IOException {
         boolean hasRule = services.policies().retention(location).isPresent();
         try {
-            List<WriterBackup> backups = new WriterBackups(
-                            context,
-                            repository,
-                            context.writer(),
-                            services.metrics().at(location).ownBackups())
-                    .read();
+            List<WriterBackup> backups = readBackups(policy);
             backups.forEach(backup -> tables.addAll(backup.tables()));
             findDamage(backups);
             if (hasRule) {
@@ -146,37 +149,32 @@ final class LocationProblemScan {
         }
     }
 
-    private void findForgotten(ForgottenSettingGuard settings, String furtherRemedy) throws IOException {
+    /** Reads the backups, and notes what their safeguards have found. */
+    private List<WriterBackup> readBackups(BackupPolicy policy) throws IOException, BadManifestException {
+        BackupSummaryCache remembered = services.metrics().at(location).ownBackups();
         try {
-            for (ForgottenSettingGuard.Forgotten each : settings.forgotten(repository, context.writer())) {
-                String key = each.setting().key();
-                found.add(new UpkeepProblem(
-                        "This node was started without " + key + ", so the recorded value " + each.recorded()
-                                + " goes on keeping backups at " + location,
-                        "Start the node with " + key + "=" + each.recorded() + " again, or " + ifRemoved(each)
-                                + furtherRemedy + unlessCopy()));
+            RetentionFindings read = RetentionFindings.read(context, repository, policy, remembered);
+            for (RetentionFindings.Entry entry : read.entries()) {
+                findings.add(entry.finding());
+                if (entry.keepsBackup() && found.size() < MAX_PROBLEMS) {
+                    found.add(new UpkeepProblem(entry.finding().message(), remedy(entry.finding())));
+                }
             }
+            return read.backups();
         } catch (UnreadableKeepRecordException e) {
             found.add(new UpkeepProblem(
                     Sentences.join("Retention deletes nothing at " + location, String.valueOf(e.getMessage())),
                     UnreadableKeepRecordException.REMEDY));
+            return new WriterBackups(context, repository, context.writer(), remembered).read();
         }
     }
 
-    private String unlessCopy() {
-        return context.ownership().recentAdoption(location).isPresent()
-                ? ". A lower value or none is recorded only " + RecentAdoption.PERIOD.toDays()
-                        + " days after this node's restore, since it may be a copy"
-                : "";
-    }
-
-    /** Returns the advice for a setting that was removed on purpose. {@code none} also removes the host's value, which the operator may rely on. */
-    private static String ifRemoved(ForgottenSettingGuard.Forgotten forgotten) {
-        String key = forgotten.setting().key();
-        return forgotten
-                .ofHost()
-                .map(value -> "once with " + key + "=" + value + " to return to the value in the host's code. " + key
-                        + "=none removes that value too")
-                .orElse("once with " + key + "=none if you have removed the setting on purpose");
+    private String remedy(Finding finding) {
+        RetentionText text = new RetentionText(context.names().get(), location);
+        return finding.table()
+                .map(table -> Sentences.join(
+                        "If data of table " + table + " is missing, restore it", text.adviceOnShrunk(table)))
+                .orElseGet(() -> Sentences.join(
+                        "If the change is a mistake, restart with the earlier values", text.adviceOnStricterRule()));
     }
 }

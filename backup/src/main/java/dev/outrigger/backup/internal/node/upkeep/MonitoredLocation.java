@@ -1,10 +1,12 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.context.BackgroundCall;
+import dev.outrigger.backup.internal.context.Finding;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
+import dev.outrigger.backup.internal.node.upkeep.LocationProblemScan.Result;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -33,7 +35,7 @@ final class MonitoredLocation {
     private final Location location;
     private final JobServices services;
     private final AllTablesLostDetector lostTables;
-    private final BackgroundCall<Optional<List<UpkeepProblem>>> call =
+    private final BackgroundCall<Optional<Result>> call =
             new BackgroundCall<>("outrigger-backup-upkeep", Optional.empty());
 
     // Guarded by this.
@@ -84,8 +86,8 @@ final class MonitoredLocation {
                                 .equals(location));
     }
 
-    private Optional<List<UpkeepProblem>> scan() {
-        Optional<List<UpkeepProblem>> found = Optional.empty();
+    private Optional<Result> scan() {
+        Optional<Result> found = Optional.empty();
         try (BackupRepository repository = services.repositories().open(location)) {
             LocationProblemScan scan = new LocationProblemScan(services, repository);
             found = Optional.of(scan.run());
@@ -97,23 +99,28 @@ final class MonitoredLocation {
         } finally {
             scheduleNext(found);
         }
-        return found.or(this::problems);
+        return found.or(call::latest);
     }
 
-    private synchronized void scheduleNext(Optional<List<UpkeepProblem>> found) {
-        Duration pause = found.map(problems -> problems.isEmpty() ? INTERVAL : INTERVAL_WHILE_STOPPED)
+    private synchronized void scheduleNext(Optional<Result> found) {
+        Duration pause = found.map(result -> result.isEmpty() ? INTERVAL : INTERVAL_WHILE_STOPPED)
                 .orElse(INTERVAL_AFTER_FAILURE);
         dueAt = services.nanoTime().getAsLong() + pause.toNanos();
     }
 
     /** Returns the latest result; empty until a scan has succeeded. */
     Optional<List<UpkeepProblem>> problems() {
-        return call.latest();
+        return call.latest().map(Result::problems);
+    }
+
+    /** Returns the findings of the latest result. */
+    List<Finding> findings() {
+        return call.latest().map(Result::findings).orElse(List.of());
     }
 
     /** Makes a scan due if the last one has found a problem, or the tables are lost. */
     synchronized void repeatIfStopped() {
-        if (!problems().orElse(List.of()).isEmpty() || lostTables.areLost()) {
+        if (call.latest().filter(result -> !result.isEmpty()).isPresent() || lostTables.areLost()) {
             scannedChanges = -1;
         }
     }

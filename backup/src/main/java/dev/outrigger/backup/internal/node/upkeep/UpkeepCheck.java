@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.context.BackgroundCall;
+import dev.outrigger.backup.internal.context.FindingSource;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
@@ -53,7 +54,7 @@ public final class UpkeepCheck implements HealthCheck {
     /**
      * Starts nothing.
      *
-     * @param roots the writable roots. A node without a policy scans them to find out whether its settings were forgotten
+     * @param roots the writable roots. A node without a policy scans them for records of changed files
      * @param started tells whether the node runs jobs
      */
     public UpkeepCheck(
@@ -151,6 +152,11 @@ public final class UpkeepCheck implements HealthCheck {
     /** Tells whether the host has none of the tables of this writer's backups. That does not fail the check. Does not block. */
     public boolean areTablesLost() {
         return lostTables.areLost();
+    }
+
+    /** Returns the stricter rules and the shrunk tables that the scans find. */
+    public FindingSource retentionFindings() {
+        return new RetentionFindingSource(services, storedBackups, locations);
     }
 
     /** Called after a request that may have ended a problem without a job. Does not block. */

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.catalog;
 
+import dev.outrigger.backup.internal.repository.retention.TableSizes;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,10 +13,16 @@ import java.util.Optional;
  *
  * @param entry the backup, with an empty list of tables
  * @param tables the packed names of its completed tables
+ * @param sizes of these tables, if retention needs them
  * @param damagedTables the packed names of its damaged tables; empty if not all damage is known
  * @param storedAt when the store received the manifest, if retention needs that
  */
-record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTables, Optional<Instant> storedAt) {
+record CachedBackup(
+        BackupEntry entry,
+        String tables,
+        TableSizes sizes,
+        Optional<String> damagedTables,
+        Optional<Instant> storedAt) {
 
     /** The estimated memory of one entry, including the overhead of the cache. */
     private static final int ENTRY_BYTES = 700;
@@ -28,6 +35,7 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
         return new CachedBackup(
                 entry.withTables(List.of()),
                 pack(entry.tables()),
+                TableSizes.NEGLIGIBLE,
                 damagedTables.map(CachedBackup::pack),
                 Optional.empty());
     }
@@ -52,16 +60,17 @@ record CachedBackup(BackupEntry entry, String tables, Optional<String> damagedTa
 
     /** Returns the backup with another instance of the same tables. */
     CachedBackup sharing(String sameTables) {
-        return new CachedBackup(entry, sameTables, damagedTables, storedAt);
+        return new CachedBackup(entry, sameTables, sizes, damagedTables, storedAt);
     }
 
-    CachedBackup withStoredAt(Optional<Instant> time) {
-        return new CachedBackup(entry, tables, damagedTables, time);
+    CachedBackup withRetentionFacts(TableSizes known, Optional<Instant> time) {
+        return new CachedBackup(entry, tables, known, damagedTables, time);
     }
 
     /** Returns roughly how much memory the backup needs, without the tables that it may share. */
     int bytes() {
         return ENTRY_BYTES
+                + sizes.memory()
                 + RECIPIENT_BYTES * entry.recipients().keys().size()
                 + (entry.increment().isPresent() ? INCREMENT_BYTES : 0)
                 + (storedAt.isPresent() ? TIME_BYTES : 0)

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.ObjectVersionMap;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
+import dev.outrigger.backup.internal.repository.retention.TableSizes;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -85,7 +86,7 @@ final class CatalogScan implements BackupRepository.Visitor {
             return false;
         }
 
-        default boolean dependsOnDamage(BackupEntry entry) {
+        default boolean dependsOnTables(BackupEntry entry) {
             return false;
         }
 
@@ -290,16 +291,16 @@ final class CatalogScan implements BackupRepository.Visitor {
         }
         boolean isBackup = manifest.get().status().isBackup();
         cache.putTimestamp(listed.key(), isBackup ? manifest.get().timestamp() : CatalogCache.TOMBSTONE);
-        return isBackup
-                ? Optional.of(found(
-                        listed,
-                        content(listed, BackupEntry.of(manifest.get(), location, lockedUntil))
-                                .withStoredAt(storedAt)))
-                : Optional.empty();
+        if (!isBackup) {
+            return Optional.empty();
+        }
+        BackupEntry entry = BackupEntry.of(manifest.get(), location, lockedUntil);
+        TableSizes sizes = retention.dependsOnTables(entry) ? TableSizes.of(manifest.get()) : TableSizes.NEGLIGIBLE;
+        return Optional.of(found(listed, content(listed, entry).withRetentionFacts(sizes, storedAt)));
     }
 
     private CachedBackup content(Listed listed, BackupEntry entry) throws IOException {
-        VerificationHistory results = retention.dependsOnDamage(entry) ? listed.results() : VerificationHistory.NONE;
+        VerificationHistory results = retention.dependsOnTables(entry) ? listed.results() : VerificationHistory.NONE;
         CachedBackup backup = CachedBackup.of(entry, repository.verifications().damagedTables(entry.tables(), results));
         // Most backups have the same tables as the one before. Sharing them keeps a batch small in memory.
         String before = lastTables;

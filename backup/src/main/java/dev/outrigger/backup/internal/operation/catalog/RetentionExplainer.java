@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.operation.catalog.CatalogScan.Found;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.retention.TableSizes;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups.Summary;
 import dev.outrigger.backup.spi.TableName;
@@ -80,23 +81,24 @@ final class RetentionExplainer implements CatalogScan.Observer {
         return rule.isPresent() && index.isPresent() && characters <= MAX_TABLE_CHARACTERS;
     }
 
-    /** Tells whether it matters which tables of a backup are damaged. Any thread may call this. */
+    /** Tells whether it matters which tables of a backup are damaged, and how large they are. Any thread may call this. */
     @Override
-    public boolean dependsOnDamage(BackupEntry entry) {
+    public boolean dependsOnTables(BackupEntry entry) {
         return rule.isPresent() && isOwn(entry);
     }
 
     /** Tells whether it matters when the store received a manifest, which costs a request. Any thread may call this. */
     @Override
     public boolean dependsOnStoredTime(Manifest manifest) {
-        return rule.map(RetentionRule::forAdopted)
-                        .flatMap(RetentionRule::calendar)
-                        .isPresent()
-                && manifest.status().isBackup()
-                && manifest.origin()
-                        .filter(origin -> origin.writer().equals(context.writer()))
-                        .flatMap(BackupOrigin::rule)
-                        .equals(rule.map(RetentionRule::name));
+        if (rule.isEmpty() || !manifest.status().isBackup()) {
+            return false;
+        }
+        Optional<BackupOrigin> own =
+                manifest.origin().filter(origin -> origin.writer().equals(context.writer()));
+        return (rule.get().hasShorterAge() && own.isPresent())
+                || (rule.get().widest().calendar().isPresent()
+                        && own.flatMap(BackupOrigin::rule)
+                                .equals(Optional.of(rule.get().name())));
     }
 
     private boolean isOwn(BackupEntry entry) {
@@ -113,6 +115,7 @@ final class RetentionExplainer implements CatalogScan.Observer {
             collect(found);
             CachedBackup backup = found.backup();
             characters += backup.damagedTables().orElse("").length()
+                    + backup.sizes().memory() / Character.BYTES
                     + (tables.add(backup.tables()) ? backup.tables().length() : 0);
         }
     }
@@ -160,12 +163,15 @@ final class RetentionExplainer implements CatalogScan.Observer {
                 .forEach(packed ->
                         CachedBackup.unpack(packed).forEach(name -> shown.computeIfAbsent(name, TableName::new)));
         Map<String, List<TableName>> unpacked = new HashMap<>();
+        Map<String, List<String>> packedNames = new HashMap<>();
         Map<BackupId, Summary> summaries = new HashMap<>();
         backups.forEach((id, backup) -> {
             List<TableName> names = unpacked.computeIfAbsent(backup.tables(), packed -> unpack(packed, shown));
             BackupContents contents = backup.entry().contents().orElseThrow().withTables(names);
             Optional<Set<TableName>> damaged = backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown)));
-            summaries.put(id, new Summary(contents, damaged, backup.storedAt()));
+            TableSizes sizes = backup.sizes()
+                    .retain(packedNames.computeIfAbsent(backup.tables(), CachedBackup::unpack), shown::containsKey);
+            summaries.put(id, new Summary(contents, sizes, damaged, backup.storedAt()));
         });
         List<WriterIndexEntry> entries =
                 index.orElseGet(() -> own.stream().map(this::indexEntry).toList());

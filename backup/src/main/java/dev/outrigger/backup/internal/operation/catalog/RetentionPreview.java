@@ -7,7 +7,8 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
-import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
+import dev.outrigger.backup.internal.repository.retention.KeepReason;
+import dev.outrigger.backup.internal.repository.retention.KeepRecord;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
@@ -16,6 +17,7 @@ import dev.outrigger.backup.internal.repository.retention.RetentionText;
 import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
@@ -26,10 +28,11 @@ import java.util.Optional;
 /**
  * What a cleanup would do with the backups of this node's writer. It decides with the code of the cleanup, but only reads the location.
  *
- * @param rule with what forgotten settings add to it; empty if all backups stay
+ * @param rule with its safeguards; empty if all backups stay
  * @param backups the newest first
+ * @param keptByEarlierRule how many backups stay only until an operator acknowledges the stricter rule
  */
-public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups) {
+public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups, long keptByEarlierRule) {
 
     /**
      * One backup.
@@ -40,22 +43,19 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
     public record Entry(BackupId id, Instant time, boolean hasRule, Optional<String> whyKept) {}
 
     /**
-     * Reads the backups, and applies settings to them.
+     * Reads the backups, and applies a policy to them.
      *
      * @param remembered what the last cleanup has read
      * @throws RejectedRequestException with {@code UNUSABLE} if a cleanup would delete nothing because a record is unreadable
      * @throws IOException if the store fails
      */
     public static RetentionPreview of(
-            BackupContext context,
-            BackupRepository repository,
-            ForgottenSettingGuard settings,
-            BackupSummaryCache remembered)
+            BackupContext context, BackupRepository repository, BackupPolicy policy, BackupSummaryCache remembered)
             throws IOException, RejectedRequestException {
         Optional<RetentionRule> rule;
         List<WriterBackup> backups;
         try {
-            rule = settings.rule(repository, context);
+            rule = KeepRecord.read(repository, context.writer(), policy).rule(context);
             backups = new WriterBackups(context, repository, context.writer(), remembered).readFor(rule);
         } catch (UnreadableKeepRecordException e) {
             throw unreadable(e, UnreadableKeepRecordException.REMEDY);
@@ -64,7 +64,7 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
         }
         Map<BackupId, RetentionDecision> decisions = Retention.decideWithAge(rule, backups);
         RetentionText text = new RetentionText(context.names().get(), repository.location());
-        String name = settings.policy().rule();
+        String name = policy.rule();
         return new RetentionPreview(
                 rule,
                 backups.stream()
@@ -78,7 +78,16 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
                                 decisions.get(backup.id()) instanceof Keep keep
                                         ? Optional.of(text.withAdvice(keep.reason()))
                                         : Optional.empty()))
-                        .toList());
+                        .toList(),
+                decisions.values().stream()
+                        .filter(RetentionPreview::isKeptByEarlierRule)
+                        .count());
+    }
+
+    private static boolean isKeptByEarlierRule(RetentionDecision decision) {
+        return decision instanceof Keep keep
+                && keep.reason() instanceof KeepReason.Safeguarded safeguarded
+                && safeguarded.all().stream().allMatch(KeepReason.EarlierRule.class::isInstance);
     }
 
     private static RejectedRequestException unreadable(Exception cause, String remedy) {

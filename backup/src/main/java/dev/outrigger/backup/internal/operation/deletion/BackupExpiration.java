@@ -14,9 +14,8 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
-import dev.outrigger.backup.internal.repository.retention.DeferredSettings;
-import dev.outrigger.backup.internal.repository.retention.ForgottenSettingGuard;
 import dev.outrigger.backup.internal.repository.retention.KeepReason;
+import dev.outrigger.backup.internal.repository.retention.KeepRecord;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
@@ -24,6 +23,7 @@ import dev.outrigger.backup.internal.repository.retention.RetentionText;
 import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Deletes the backups of a writer that a retention rule does not keep, or that an operator selects. Deletes nothing if anything about them
@@ -77,10 +78,10 @@ public final class BackupExpiration {
         return apply(() -> rule);
     }
 
-    /** Records an operator's retention settings at the location. Then deletes the backups that neither they nor the recorded ones keep. */
-    public List<BackupId> run(ForgottenSettingGuard settings) throws IOException {
+    /** Records the rule of a policy at the location. Then deletes the backups that neither it nor its safeguards keep. */
+    public List<BackupId> run(BackupPolicy policy) throws IOException {
         try {
-            settings.record(repository, context).ifPresent(this::reportDeferred);
+            KeepRecord.update(repository, context.writer(), policy, UnaryOperator.identity());
         } catch (UnreadableKeepRecordException e) {
             reportSkipped(e);
             return List.of();
@@ -89,7 +90,7 @@ public final class BackupExpiration {
                     + StoreFullException.remedyAt(repository.location()));
             return List.of();
         }
-        return apply(() -> settings.rule(repository, context));
+        return apply(() -> KeepRecord.read(repository, context.writer(), policy).rule(context));
     }
 
     @FunctionalInterface
@@ -232,11 +233,6 @@ public final class BackupExpiration {
                         .modifiedAt(new ManifestName(backup.id()))
                         .filter(written -> written.isBefore(selection.before().get()))
                         .isPresent();
-    }
-
-    private void reportDeferred(DeferredSettings settings) {
-        control.log(settings.describe());
-        LOG.warn("Retention at {}: {}", repository.location(), settings.describe());
     }
 
     private void reportSkipped(UnreadableKeepRecordException reason) {

@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
-import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.store.Location;
 import java.time.Instant;
@@ -15,11 +14,6 @@ record ClusterOwnership(LineageTracker tracker, SharedLineage sharedLineage) imp
     @Override
     public Standing of(Optional<LineageStamp> stamp, Instant time, boolean besideForeign) {
         return tracker.of(stamp, time, besideForeign);
-    }
-
-    @Override
-    public Optional<RecentAdoption> recentAdoption(Location location) {
-        return tracker.recentAdoption(location);
     }
 
     @Override

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The backups that the present data of a node has made or adopted, at all locations. Immutable.
@@ -29,15 +28,10 @@ import java.util.stream.Stream;
  * grow with each backup, a deletion need not change it, and the members of a cluster can merge theirs in any order.
  *
  * @param unstampedFrom backups without a stamp belong to the data if they are not older than this
- * @param restoreAdoption empty unless a restore has adopted foreign backups
  * @param shardLosses the oldest first
  */
 record Lineage(
-        Map<String, Numbers> processes,
-        Instant unstampedFrom,
-        Optional<RestoreAdoption> restoreAdoption,
-        RestoreTimes restoreTimes,
-        List<ShardLoss> shardLosses) {
+        Map<String, Numbers> processes, Instant unstampedFrom, RestoreTimes restoreTimes, List<ShardLoss> shardLosses) {
 
     /** Above this number, processes with no backup seen for {@link #MIN_MEMORY} are forgotten. At worst, that raises a needless notice. */
     static final int MAX_PROCESSES = 1_000;
@@ -74,11 +68,11 @@ record Lineage(
 
     /** Returns the lineage of data that has no backup with a stamp. */
     static Lineage from(Instant unstampedFrom) {
-        return new Lineage(Map.of(), unstampedFrom, Optional.empty(), RestoreTimes.NONE, List.of());
+        return new Lineage(Map.of(), unstampedFrom, RestoreTimes.NONE, List.of());
     }
 
     private Lineage withProcesses(Map<String, Numbers> more) {
-        return merge(new Lineage(more, unstampedFrom, Optional.empty(), RestoreTimes.NONE, List.of()));
+        return merge(new Lineage(more, unstampedFrom, RestoreTimes.NONE, List.of()));
     }
 
     Standing standing(Optional<LineageStamp> stamped, Instant time, boolean hasNotice) {
@@ -144,11 +138,11 @@ record Lineage(
 
     /** Adds losses, or what has become known of them. */
     Lineage withLosses(List<ShardLoss> losses) {
-        return merge(new Lineage(Map.of(), unstampedFrom, Optional.empty(), RestoreTimes.NONE, losses));
+        return merge(new Lineage(Map.of(), unstampedFrom, RestoreTimes.NONE, losses));
     }
 
     Lineage withRestoreTimes(RestoreTimes more) {
-        return merge(new Lineage(Map.of(), unstampedFrom, Optional.empty(), more, List.of()));
+        return merge(new Lineage(Map.of(), unstampedFrom, more, List.of()));
     }
 
     /** Changes the losses that the notice names. */
@@ -188,8 +182,7 @@ record Lineage(
                 .filter(any -> byRestore)
                 .map(restoreTimes::following)
                 .orElse(restoreTimes);
-        return merge(new Lineage(
-                adopted, oldest, byRestore ? RestoreAdoption.of(backups, now) : Optional.empty(), restores, List.of()));
+        return merge(new Lineage(adopted, oldest, restores, List.of()));
     }
 
     /** Keeps the processes of some backups from being forgotten. */
@@ -216,8 +209,6 @@ record Lineage(
         return new Lineage(
                 all,
                 Collections.min(List.of(unstampedFrom, other.unstampedFrom)),
-                Stream.concat(restoreAdoption.stream(), other.restoreAdoption.stream())
-                        .reduce(RestoreAdoption::merge),
                 restoreTimes.merge(other.restoreTimes),
                 ShardLoss.merge(shardLosses, other.shardLosses));
     }
@@ -239,7 +230,7 @@ record Lineage(
                                 .field("settled", process.getValue().settled())
                                 .field("dismissed", process.getValue().dismissed())
                                 .field("seen_on", process.getValue().seenOn()));
-        restoreAdoption.ifPresent(adoption -> json.object("restore_adoption", adoption::write));
+
         restoreTimes.write(json);
         if (!shardLosses.isEmpty()) {
             json.objects("shard_losses", shardLosses, (fields, loss) -> loss.write(fields));
@@ -260,7 +251,6 @@ record Lineage(
         return new Lineage(
                 processes,
                 Instant.parse(json.string("unstamped_from")),
-                json.optionalObject("restore_adoption").map(RestoreAdoption::read),
                 RestoreTimes.read(json),
                 json.optionalObjects("shard_losses").orElse(List.of()).stream()
                         .map(ShardLoss::read)

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.context.BackupOwnership;
-import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
@@ -148,20 +147,6 @@ public final class LineageTracker implements BackupOwnership {
                                 .isPresent()
                 ? Standing.FOREIGN
                 : now.lineage().standing(stamp, time, besideForeign || now.hasNotice());
-    }
-
-    @Override
-    public Optional<RecentAdoption> recentAdoption(Location location) {
-        // In this order, since each step is recorded before the one before it is forgotten.
-        boolean needsScan = needsScan(location);
-        LineageState now = state;
-        Optional<RecentAdoption> recent =
-                now.lineage().restoreAdoption().flatMap(adoption -> adoption.ifRecent(clock.instant()));
-        return needsScan || now.mayAdoptByRestore(location)
-                ? Optional.of(new RecentAdoption(
-                        Optional.empty(),
-                        recent.map(RecentAdoption::newestBackup).orElse(Instant.EPOCH)))
-                : recent;
     }
 
     @Override

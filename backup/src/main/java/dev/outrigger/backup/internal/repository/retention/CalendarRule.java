@@ -4,10 +4,12 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
+import dev.outrigger.text.Bounds;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +23,32 @@ import java.util.stream.Stream;
  * {@linkplain BackupTimes two clocks} demands, so nothing is lost while one of them is right. It never asks what time it is now. Immutable.
  *
  * @param periods how many of each kind
- * @param zone in which periods begin and end
- * @param recordedZone a {@linkplain ForgottenSettingGuard forgotten} zone, whose periods keep backups too
+ * @param zones in which periods begin and end. The first is that of the policy; any others are from the {@link KeepRecord}
  */
-public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> recordedZone) {
+public record CalendarRule(KeptPeriods periods, List<ZoneId> zones) {
 
     /** Limits the estimate of {@link #reach}. Periods beyond the length of the longest series make no difference to it. */
     private static final int MAX_ESTIMATED_PERIODS = 100;
 
+    /** @throws IllegalArgumentException if there is no zone */
+    public CalendarRule {
+        zones = zones.stream().map(CalendarRule::normalized).distinct().toList();
+        Bounds.requireAtLeast(1, "time zones", zones.size());
+    }
+
     /** Creates a rule with one zone. */
     public CalendarRule(KeptPeriods periods, ZoneId zone) {
-        this(periods, zone, Optional.empty());
+        this(periods, List.of(zone));
+    }
+
+    /** Gives {@code Etc/UTC} and {@code Z} one name, so that another spelling is no other rule. */
+    private static ZoneId normalized(ZoneId zone) {
+        return zone.normalized().equals(ZoneOffset.UTC) ? ZoneId.of("UTC") : zone;
+    }
+
+    /** Returns the zone of the policy. */
+    public ZoneId zone() {
+        return zones.get(0);
     }
 
     /** Returns empty if the policy keeps no period. */
@@ -48,8 +65,7 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
                         Math.max(periods.weekly(), recorded.periods.weekly()),
                         Math.max(periods.monthly(), recorded.periods.monthly()),
                         Math.max(periods.yearly(), recorded.periods.yearly())),
-                zone,
-                Optional.of(recorded.zone).filter(other -> !other.equals(zone)));
+                Stream.concat(zones.stream(), recorded.zones.stream()).toList());
     }
 
     /**
@@ -59,9 +75,11 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
      */
     Map<BackupId, String> kept(List<WriterBackup> newestFirst) {
         Map<BackupId, String> reasons = keptInZone(newestFirst);
-        recordedZone.ifPresent(other -> new CalendarRule(periods, other)
-                .keptInZone(newestFirst)
-                .forEach((id, reason) -> reasons.putIfAbsent(id, reason + " in the recorded time zone " + other)));
+        zones.stream()
+                .skip(1)
+                .forEach(other -> new CalendarRule(periods, other)
+                        .keptInZone(newestFirst)
+                        .forEach((id, reason) -> reasons.putIfAbsent(id, reason + " in the time zone " + other)));
         return reasons;
     }
 
@@ -121,7 +139,7 @@ public record CalendarRule(KeptPeriods periods, ZoneId zone, Optional<ZoneId> re
 
     private Optional<LocalDate> dayOf(Instant time) {
         try {
-            return Optional.of(LocalDate.ofInstant(time, zone));
+            return Optional.of(LocalDate.ofInstant(time, zone()));
         } catch (DateTimeException e) {
             return Optional.empty(); // A manifest can name a time beyond the last year of the calendar.
         }

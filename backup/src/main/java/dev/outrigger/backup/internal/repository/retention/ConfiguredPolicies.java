@@ -22,14 +22,9 @@ import java.util.function.BinaryOperator;
  *
  * @param policies at most one for each location
  * @param pauseSet whether the settings of the backups stop all schedules and retention rules
- * @param ofOperator tells what an operator's settings have changed, if they have changed a policy
  * @param restrictions what the settings of the sidecar, or the wait for a restore, forbid
  */
-public record ConfiguredPolicies(
-        List<BackupPolicy> policies,
-        boolean pauseSet,
-        Optional<ForgottenSettingGuard> ofOperator,
-        JobRestrictions restrictions) {
+public record ConfiguredPolicies(List<BackupPolicy> policies, boolean pauseSet, JobRestrictions restrictions) {
 
     /** Tells people of the pause. */
     public static final String PAUSED =
@@ -50,13 +45,12 @@ public record ConfiguredPolicies(
 
     /** Creates policies that are not paused. */
     public ConfiguredPolicies(List<BackupPolicy> policies) {
-        this(policies, false, Optional.empty());
+        this(policies, false);
     }
 
     /** Creates policies without active restrictions. */
-    public ConfiguredPolicies(
-            List<BackupPolicy> policies, boolean pauseSet, Optional<ForgottenSettingGuard> ofOperator) {
-        this(policies, pauseSet, ofOperator, new JobRestrictions());
+    public ConfiguredPolicies(List<BackupPolicy> policies, boolean pauseSet) {
+        this(policies, pauseSet, new JobRestrictions());
     }
 
     /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the restrictions change. */
@@ -103,20 +97,12 @@ public record ConfiguredPolicies(
         return at(location).flatMap(RetentionRule::of).map(rule -> rule.withSuspension(suspension()));
     }
 
-    /** Returns the settings that decide which backups stay at a location; empty if there is no policy. */
-    public Optional<ForgottenSettingGuard> keepSettings(Location location) {
-        return at(location)
-                .map(policy -> ofOperator.orElseGet(() -> ForgottenSettingGuard.unchanged(policy)))
-                .map(settings -> settings.withSidecar(
-                        restrictions.active().inEffect().map(used -> used.at(location.toString()))));
+    /** Returns the policy of a location if its rule may be recorded and applied now. A pause records nothing, so an operator can try settings out. */
+    public Optional<BackupPolicy> active(Location location) {
+        return suspension().isPresent() ? Optional.empty() : at(location);
     }
 
-    /** Returns the {@link #keepSettings} if they may be recorded and applied now. A pause records nothing, so an operator can try settings out. */
-    public Optional<ForgottenSettingGuard> activeKeepSettings(Location location) {
-        return suspension().isPresent() ? Optional.empty() : keepSettings(location);
-    }
-
-    /** Returns the retention rule of a location with what forgotten settings add to it, to tell people which backups stay. */
+    /** Returns the retention rule of a location with its safeguards, to tell people which backups stay. */
     public Optional<RetentionRule> recordedRetention(BackupRepository repository, BackupContext context)
             throws IOException {
         Optional<RetentionRule> own = retention(repository.location());
@@ -124,9 +110,11 @@ public record ConfiguredPolicies(
             return own;
         }
         try {
-            return keepSettings(repository.location())
-                    .orElseThrow()
-                    .rule(repository, context)
+            return KeepRecord.read(
+                            repository,
+                            context.writer(),
+                            at(repository.location()).orElseThrow())
+                    .rule(context)
                     .map(rule -> rule.withSuspension(suspension()));
         } catch (UnreadableKeepRecordException e) {
             return own.map(rule -> rule.withSuspension(Optional.of("the recorded retention settings cannot be read")));

@@ -3,6 +3,8 @@ package dev.outrigger.backup.internal.repository.retention;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Why a backup stays. {@link Protections} finds the reasons, and {@link RetentionText} has their words. Immutable. */
@@ -71,11 +73,27 @@ public sealed interface KeepReason {
     record Young(Duration minAge, boolean isAgeKnown) implements KeepReason {}
 
     /**
-     * A restore has just adopted the backup, and the settings of this node keep less than the original's.
+     * The rule alone would delete the backup.
      *
-     * @param reason why the rule of the original keeps it; empty if that keeps all backups, or is not known
+     * @param all not empty. Each ends in its own way, so people need to know all
      */
-    record Adopted(DeferredSettings deferred, Optional<KeepReason> reason) implements KeepReason {}
+    record Safeguarded(List<Safeguard> all) implements KeepReason {}
+
+    /** One of the {@link Safeguards}. */
+    sealed interface Safeguard {}
+
+    /**
+     * The rule has become stricter.
+     *
+     * @param reason why the recorded rule keeps the backup; empty if that keeps all backups
+     */
+    record EarlierRule(Optional<KeepReason> reason) implements Safeguard {}
+
+    /** @param isBefore whether the backup is from before the fall. Otherwise it shows the fall */
+    record Shrunk(ShrunkTables.Fall fall, boolean isBefore) implements Safeguard {}
+
+    /** @param restore the time of the first restore that has followed the backup */
+    record BeforeRestore(Instant restore, Duration period) implements Safeguard {}
 
     /** The backup stays if the interim backups of a loss do not count. */
     record WithoutInterim(KeepReason reason) implements KeepReason {}

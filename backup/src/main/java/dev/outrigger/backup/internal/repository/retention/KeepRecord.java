@@ -1,94 +1,122 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.names.KeepRecordName;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RecordFiles;
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.json.JsonFormatException;
-import dev.outrigger.json.JsonObject;
-import dev.outrigger.json.JsonReader;
-import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
-import java.util.Collections;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
- * The values that operators have given to the {@linkplain KeepSetting settings} of one writer and rule, as one generation of the record at
- * the location has them. No generation is ever replaced or removed. Immutable.
+ * What a location remembers about the retention of one writer and rule, as a process with one policy sees it. No generation of the record
+ * is ever replaced or removed. The backup protocol has the proof, under "The keep record". Immutable.
  *
- * <p>If the host no longer accepts settings, no start can record {@code none}. The operator then removes all
- * {@linkplain KeepRecordName generations} from the location by hand.
- *
- * @param name has the generation 0 if nothing was ever recorded
+ * @param widest keeps what the policy keeps, and what any rule since the last acknowledgement has kept; empty if that is every backup
+ * @param acceptedSizes for each table whose fall was acknowledged, the sequence number of the first backup whose copy still counts
  */
-record KeepRecord(KeepRecordName name, Map<KeepSetting, String> values) {
+public record KeepRecord(BackupPolicy policy, Optional<RetentionRule> widest, Map<TableName, Long> acceptedSizes) {
 
-    private static final int FORMAT_VERSION = 1;
+    /** Enough for the accepted sizes of 10,000 tables with the longest names. */
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
+
+    /** An attempt fails only if another member writes first, and each member writes once in a cleanup. */
+    private static final int MAX_ATTEMPTS = 10;
+
+    public KeepRecord {
+        acceptedSizes = Map.copyOf(acceptedSizes);
+    }
+
+    /** @param name has the generation 0 if nothing was ever recorded */
+    private record Generation(KeepRecordName name, byte[] content) {
+
+        KeepRecord decode(BackupPolicy policy) throws UnreadableKeepRecordException {
+            return name.generation() == 0
+                    ? new KeepRecord(policy, RetentionRule.of(policy), Map.of())
+                    : KeepRecordCodec.decode(name, content, policy);
+        }
+    }
 
     /** Reads the newest generation. */
-    static KeepRecord read(BackupRepository repository, WriterName writer, RuleName rule)
+    public static KeepRecord read(BackupRepository repository, WriterName writer, BackupPolicy policy)
             throws IOException, UnreadableKeepRecordException {
-        RecordFiles records = repository.records();
-        List<KeepRecordName> generations = records.list(KeepRecordName.class, KeepRecordName.prefix(writer, rule));
+        return newest(repository.records(), writer, policy).decode(policy);
+    }
+
+    /** Widens the record so that it keeps what a policy keeps, applies a change, and writes the next generation if that differs. */
+    public static void update(
+            BackupRepository repository, WriterName writer, BackupPolicy policy, UnaryOperator<KeepRecord> change)
+            throws IOException, UnreadableKeepRecordException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Generation last = newest(repository.records(), writer, policy);
+            byte[] next = KeepRecordCodec.encode(change.apply(last.decode(policy)));
+            try {
+                if (!Arrays.equals(next, last.content())) {
+                    repository.records().create(last.name().next(), next);
+                }
+                return;
+            } catch (ObjectExistsException e) {
+                // The values of the other process must reach the next generation too.
+            }
+        }
+        throw new StoreException(
+                StoreException.Kind.WAIT,
+                "Other nodes keep changing the retention settings that are recorded at " + repository.location(),
+                "Give all nodes of writer " + writer + " the same backup-keep settings.");
+    }
+
+    private static Generation newest(RecordFiles records, WriterName writer, BackupPolicy policy)
+            throws IOException, UnreadableKeepRecordException {
+        List<KeepRecordName> generations =
+                records.list(KeepRecordName.class, KeepRecordName.prefix(writer, new RuleName(policy.rule())));
         if (generations.isEmpty()) {
-            return new KeepRecord(new KeepRecordName(writer.encoded(), rule.value(), 0), Map.of());
+            return new Generation(new KeepRecordName(writer.encoded(), policy.rule(), 0), new byte[0]);
         }
         KeepRecordName name = generations.get(generations.size() - 1);
-        byte[] content;
         try {
-            content = records.read(name, JsonReader.MAX_BYTES)
-                    .orElseThrow(
-                            () -> new UnreadableKeepRecordException(name, "The store lists it, but does not have it."));
+            return new Generation(
+                    name,
+                    records.read(name, MAX_BYTES)
+                            .orElseThrow(() -> new UnreadableKeepRecordException(
+                                    name, "The store lists it, but does not have it.")));
         } catch (StoreException e) {
-            if (!records.isCauseOf(e, name, JsonReader.MAX_BYTES)) {
+            if (!records.isCauseOf(e, name, MAX_BYTES)) {
                 throw e;
             }
             throw new UnreadableKeepRecordException(name, e.reason());
         }
-        try {
-            return decode(
-                    name,
-                    JsonReader.object(content),
-                    BackupPolicy.at(repository.location().toString()));
-        } catch (JsonFormatException | IllegalArgumentException e) {
-            throw new UnreadableKeepRecordException(name, "Its content is malformed.");
-        }
-    }
-
-    /** @param empty a policy without settings, whose setters validate the values */
-    private static KeepRecord decode(KeepRecordName name, JsonObject json, BackupPolicy empty)
-            throws UnreadableKeepRecordException {
-        if (json.longValue("format_version") != FORMAT_VERSION) {
-            throw new UnreadableKeepRecordException(name, "It needs a later version of Outrigger.");
-        }
-        JsonObject settings = json.object("settings");
-        Map<KeepSetting, String> values = new EnumMap<>(KeepSetting.class);
-        for (String key : settings.names()) {
-            KeepSetting setting = KeepSetting.named(key).orElseThrow(IllegalArgumentException::new);
-            values.put(setting, setting.valueIn(setting.addTo(empty, settings.string(key))));
-        }
-        return new KeepRecord(name, Collections.unmodifiableMap(values));
     }
 
     /**
-     * Writes the generation that follows this one.
-     *
-     * @throws dev.outrigger.backup.store.ObjectExistsException if another process has written it first
+     * Returns the rule of the policy with its safeguards; empty if the policy keeps all backups. A deletion must call this after it has
+     * found the standing of the backups, so that it knows of each restore that has made one count.
      */
-    void writeNext(BackupRepository repository, Map<KeepSetting, String> next) throws IOException {
-        repository
-                .records()
-                .create(
-                        new KeepRecordName(name.writer(), name.rule(), name.generation() + 1),
-                        JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
-                                .object(
-                                        "settings",
-                                        fields ->
-                                                next.forEach((setting, value) -> fields.field(setting.key(), value)))));
+    public Optional<RetentionRule> rule(BackupContext context) {
+        return RetentionRule.of(policy)
+                .map(rule -> rule.withSafeguards(new Safeguards(
+                        widest,
+                        shrunkTables(),
+                        new RestoreProtection(
+                                context.ownership().restoreTimes(),
+                                RestoreProtection.period(policy),
+                                context.clock().instant()))));
+    }
+
+    public ShrunkTables shrunkTables() {
+        return new ShrunkTables(policy.shrinkingTables(), acceptedSizes);
+    }
+
+    /** Tells whether an earlier rule can keep a backup that the policy does not keep. */
+    boolean isWiderThanPolicy() {
+        return !widest.equals(RetentionRule.of(policy));
     }
 }

@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.repository.retention.KeepReason.Adopted;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Foreign;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.WithoutInterim;
@@ -22,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Decides which backups of a writer a rule may delete: those that none of the {@link Protections} keeps. Only the backups of the node's present
+ * Decides which backups of a writer a rule may delete: those that neither the {@link Protections} nor the {@link Safeguards} keep. Only the backups of the node's present
  * data count and expire, as their {@link Standing} tells.
  *
  * <p>A backup that may be empty, or that a copy of the node may have made, displaces no other one. The whole decision therefore runs with and
@@ -61,9 +60,8 @@ public final class Retention {
                 backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList();
         List<WriterBackup> counted =
                 newestFirst.stream().filter(backup -> !backup.isForeign()).toList();
-        Map<BackupId, KeepReason> kept = rule.map(known ->
-                        Protections.firstOf(List.of(kept(known, counted, withAge), adopted(known, counted, withAge))))
-                .orElse(Map.of());
+        Map<BackupId, KeepReason> kept =
+                rule.map(known -> keptWithSafeguards(known, counted, withAge)).orElse(Map.of());
         Map<BackupId, RetentionDecision> decisions = new LinkedHashMap<>();
         for (WriterBackup backup : newestFirst) {
             KeepReason reason = backup.isForeign() ? new Foreign() : kept.get(backup.id());
@@ -71,16 +69,19 @@ public final class Retention {
                 decisions.put(backup.id(), new Keep(reason));
             } else {
                 decisions.put(
-                        backup.id(),
-                        rule.isPresent()
-                                ? new Delete(
-                                        isSpared(backup, rule.get())
-                                                ? rule.get().forAdopted()
-                                                : rule.get())
-                                : new Keep(new NoRule(backup.rule())));
+                        backup.id(), rule.isPresent() ? new Delete(rule.get()) : new Keep(new NoRule(backup.rule())));
             }
         }
         return decisions;
+    }
+
+    private static Map<BackupId, KeepReason> keptWithSafeguards(
+            RetentionRule rule, List<WriterBackup> counted, boolean withAge) {
+        return Protections.firstOf(List.of(
+                kept(rule, counted, withAge),
+                rule.safeguards()
+                        .map(safeguards -> safeguards.kept(counted, earlier -> kept(earlier, counted, withAge)))
+                        .orElse(Map.of())));
     }
 
     private static Map<BackupId, KeepReason> kept(RetentionRule rule, List<WriterBackup> counted, boolean withAge) {
@@ -90,25 +91,6 @@ public final class Retention {
         return Protections.firstOf(List.of(
                 withAndWithoutInterim(counted, run),
                 own.size() < counted.size() ? withAndWithoutInterim(own, run) : Map.of()));
-    }
-
-    /** Returns the recently adopted backups that the rule of the original keeps, if the settings of this node keep less. */
-    private static Map<BackupId, KeepReason> adopted(RetentionRule rule, List<WriterBackup> counted, boolean withAge) {
-        if (rule.deferred().isEmpty()) {
-            return Map.of();
-        }
-        DeferredSettings deferred = rule.deferred().get();
-        Optional<Map<BackupId, KeepReason>> byOriginal =
-                deferred.original().map(original -> kept(original, counted, withAge));
-        return counted.stream()
-                .filter(deferred::spare)
-                .map(WriterBackup::id)
-                .filter(id -> byOriginal.isEmpty() || byOriginal.get().containsKey(id))
-                .collect(Collectors.toMap(id -> id, id -> new Adopted(deferred, byOriginal.map(kept -> kept.get(id)))));
-    }
-
-    private static boolean isSpared(WriterBackup backup, RetentionRule rule) {
-        return rule.deferred().filter(deferred -> deferred.spare(backup)).isPresent();
     }
 
     /**

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param minAge how old the backup must be by the clock of the store; empty if the age does not matter
  * @param calendar keeps further backups; empty if the rule keeps no periods
  * @param suspension why the rule deletes nothing for now, as a clause that can follow "while"
- * @param deferred the settings of the rule that do not apply to recently adopted backups
+ * @param safeguards what keeps further backups; empty for the settings alone
  */
 public record RetentionRule(
         RuleName name,
@@ -27,9 +27,9 @@ public record RetentionRule(
         Optional<Duration> minAge,
         Optional<CalendarRule> calendar,
         Optional<String> suspension,
-        Optional<DeferredSettings> deferred) {
+        Optional<Safeguards> safeguards) {
 
-    /** Creates a rule whose settings apply to all its backups. */
+    /** Creates a rule without safeguards. */
     public RetentionRule(
             RuleName name,
             long keepLast,
@@ -62,16 +62,21 @@ public record RetentionRule(
     }
 
     RetentionRule withSuspension(Optional<String> reason) {
-        return new RetentionRule(name, keepLast, scheduled, minAge, calendar, reason, deferred);
+        return new RetentionRule(name, keepLast, scheduled, minAge, calendar, reason, safeguards);
     }
 
-    RetentionRule withDeferred(Optional<DeferredSettings> settings) {
-        return new RetentionRule(name, keepLast, scheduled, minAge, calendar, suspension, settings);
+    RetentionRule withSafeguards(Safeguards added) {
+        return new RetentionRule(name, keepLast, scheduled, minAge, calendar, suspension, Optional.of(added));
     }
 
-    /** Returns the rule that recently adopted backups must satisfy. It needs all the times that a decision needs. */
-    public RetentionRule forAdopted() {
-        return deferred.flatMap(DeferredSettings::original).map(this::union).orElse(this);
+    /** Returns the rule with the recorded values where they keep more. It needs all the times that a decision needs. */
+    public RetentionRule widest() {
+        return safeguards.flatMap(Safeguards::widest).orElse(this);
+    }
+
+    /** Tells whether an earlier rule has kept backups for a longer time. */
+    public boolean hasShorterAge() {
+        return !widest().minAge.equals(minAge);
     }
 
     /** Returns a rule that keeps every backup that this one or another one keeps. */
@@ -91,7 +96,7 @@ public record RetentionRule(
      *
      * @throws IllegalArgumentException if the name is malformed, or the policy keeps backups for a time, but names neither a schedule nor a number
      */
-    static Optional<RetentionRule> of(BackupPolicy policy) {
+    public static Optional<RetentionRule> of(BackupPolicy policy) {
         if (policy.keepFor().isPresent()
                 && schedule(policy).isEmpty()
                 && policy.keepLast().isEmpty()) {

@@ -1,24 +1,37 @@
 package dev.outrigger.backup.internal.repository.retention;
 
+import dev.outrigger.backup.internal.context.Acknowledgement;
+import dev.outrigger.backup.internal.context.AcknowledgementReason;
+import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
-import dev.outrigger.backup.internal.repository.retention.KeepReason.Adopted;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.AmongForeign;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeChange;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeNotice;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeRestore;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Calendar;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.EarlierRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Foreign;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Held;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.LastCopy;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.LastGoodBackup;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Recent;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Safeguard;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Safeguarded;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Shrunk;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.WithoutInterim;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Young;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.naming.LibraryNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Tells people what retention has decided. Immutable.
@@ -76,11 +89,11 @@ public record RetentionText(LibraryNames names, Location location) {
             return clause(foreign.copy()) + " among the backups that this node does not remember making";
         } else if (reason instanceof BeforeNotice) {
             return "it is older than the replacement notice";
-        } else if (reason instanceof Adopted adopted) {
-            return adopted.deferred().describeWait()
-                    + adopted.reason()
-                            .map(earlier -> ". The earlier settings keep it: " + clause(earlier))
-                            .orElse("");
+        } else if (reason instanceof Safeguarded safeguarded) {
+            return safeguarded.all().stream()
+                    .map(RetentionText::clause)
+                    .distinct()
+                    .collect(Collectors.joining(", and "));
         } else if (reason instanceof WithoutInterim without) {
             return clause(without.reason())
                     + ", not counting the backups between a replacement notice and the restore, which may be empty";
@@ -90,6 +103,43 @@ public record RetentionText(LibraryNames names, Location location) {
                 + (young.isAgeKnown()
                         ? " (the newest backup is less than " + DurationText.of(young.minAge()) + " newer)"
                         : " (its age is unknown)");
+    }
+
+    private static String clause(Safeguard safeguard) {
+        if (safeguard instanceof EarlierRule earlier) {
+            return "the retention rule has become stricter, and an earlier one keeps "
+                    + earlier.reason().map(reason -> "it: " + clause(reason)).orElse("all backups");
+        } else if (safeguard instanceof Shrunk shrunk) {
+            return (shrunk.isBefore()
+                            ? "it is from before table " + shrunk.fall().table() + " shrank"
+                            : "it shows that table " + shrunk.fall().table() + " has shrunk")
+                    + " to under a tenth of " + ReadableUnits.size(shrunk.fall().largestBytes());
+        }
+        BeforeRestore before = (BeforeRestore) safeguard;
+        return "it is from before the restore of " + ReadableUnits.time(before.restore()) + ", which keeps it until "
+                + ReadableUnits.time(before.restore().plus(before.period()));
+    }
+
+    /**
+     * Says in which way a rule keeps less than the recorded one.
+     *
+     * @param widest empty if it keeps all backups
+     */
+    static String difference(RetentionRule rule, Optional<RetentionRule> widest) {
+        String now = "it is " + rule.describeSettings();
+        if (widest.isEmpty()) {
+            return now + ", and the node has had no keep setting before";
+        }
+        Map<KeepSetting, String> wider = widest.get().settings();
+        wider.values().removeAll(rule.settings().values());
+        List<String> earlier = new ArrayList<>(wider.values());
+        if (widest.get().scheduled() > rule.scheduled() && !wider.containsKey(KeepSetting.FOR)) {
+            earlier.add("a more frequent schedule");
+        }
+        rule.calendar().flatMap(any -> widest.get().calendar()).stream()
+                .flatMap(calendar -> calendar.zones().stream().skip(1))
+                .forEach(zone -> earlier.add(KeepSetting.TIME_ZONE.key() + "=" + zone));
+        return now + ", and the node has had " + String.join(", ", earlier) + " before";
     }
 
     private static String whyRecent(RetentionRule rule, long newerGood) {
@@ -128,6 +178,8 @@ public record RetentionText(LibraryNames names, Location location) {
         } else if (reason instanceof Held) {
             return ". It stays until the tables of these older backups are restored from them and backed up again, or until "
                     + dismissal();
+        } else if (reason instanceof Safeguarded safeguarded) {
+            return safeguarded.all().stream().map(this::advice).distinct().collect(Collectors.joining());
         } else if (reason instanceof WithoutInterim without) {
             return advice(without.reason());
         } else if (reason instanceof Calendar calendar) {
@@ -139,6 +191,27 @@ public record RetentionText(LibraryNames names, Location location) {
                     .orElse("");
         }
         return "";
+    }
+
+    private String advice(Safeguard safeguard) {
+        if (safeguard instanceof Shrunk shrunk) {
+            return ". " + adviceOnShrunk(shrunk.fall().table());
+        }
+        return safeguard instanceof EarlierRule ? ". " + adviceOnStricterRule() : "";
+    }
+
+    /** Returns a sentence without its period. */
+    public String adviceOnShrunk(TableName table) {
+        return "If the data was deleted on purpose, send "
+                + Acknowledgement.describe(
+                        names, AcknowledgementReason.SHRUNK_TABLE, Optional.of(location), Optional.of(table));
+    }
+
+    /** Returns a sentence without its period. */
+    public String adviceOnStricterRule() {
+        return "If you want the stricter rule, send "
+                + Acknowledgement.describe(
+                        names, AcknowledgementReason.STRICTER_RULE, Optional.of(location), Optional.empty());
     }
 
     private String dismissal() {

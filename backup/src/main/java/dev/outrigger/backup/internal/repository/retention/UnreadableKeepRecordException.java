@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository.retention;
 import dev.outrigger.backup.internal.format.names.KeepRecordName;
 import dev.outrigger.text.Sentences;
 
-/** The record of an operator's {@code keep} settings exists, but cannot be read. No rule may delete then. Clients may read the texts. */
+/** The {@link KeepRecord} exists, but cannot be read. No rule may delete then. Clients may read the texts. */
 public final class UnreadableKeepRecordException extends Exception {
 
     /** What an operator can do. */

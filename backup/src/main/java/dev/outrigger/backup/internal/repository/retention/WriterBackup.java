@@ -19,6 +19,7 @@ import java.util.Set;
  * A backup of one writer, with everything besides its manifest that decides whether retention keeps it.
  *
  * @param contents what the backup contains, without the tables that were dropped on purpose
+ * @param sizes of these tables
  * @param checks what verifications and test restores have found
  * @param damagedTables the tables that have a damaged file; empty if not all damage is known or certain
  * @param suspect whether its series has damage, and no verification has passed it. It may have the damaged piece, and no result that says so
@@ -30,6 +31,7 @@ import java.util.Set;
  */
 public record WriterBackup(
         BackupContents contents,
+        TableSizes sizes,
         VerificationHistory checks,
         Optional<Set<TableName>> damagedTables,
         boolean suspect,
@@ -46,21 +48,40 @@ public record WriterBackup(
     WriterBackup without(Set<TableName> dropped) {
         BackupContents rest = contents.withTables(
                 tables().stream().filter(table -> !dropped.contains(table)).toList());
-        return new WriterBackup(rest, checks, damagedTables, suspect, storedAt, hold, loss, copyBeforeChange, standing);
+        return new WriterBackup(
+                rest,
+                sizes.retain(tables(), table -> !dropped.contains(table)),
+                checks,
+                damagedTables,
+                suspect,
+                storedAt,
+                hold,
+                loss,
+                copyBeforeChange,
+                standing);
     }
 
     WriterBackup withHold(Optional<Long> first, Optional<Long> latestLoss) {
         return new WriterBackup(
-                contents, checks, damagedTables, suspect, storedAt, first, latestLoss, copyBeforeChange, standing);
+                contents,
+                sizes,
+                checks,
+                damagedTables,
+                suspect,
+                storedAt,
+                first,
+                latestLoss,
+                copyBeforeChange,
+                standing);
     }
 
     WriterBackup withCopyBeforeChange(Optional<CopyBeforeChange> copy) {
-        return new WriterBackup(contents, checks, damagedTables, suspect, storedAt, hold, loss, copy, standing);
+        return new WriterBackup(contents, sizes, checks, damagedTables, suspect, storedAt, hold, loss, copy, standing);
     }
 
     WriterBackup withStanding(Standing other) {
         return new WriterBackup(
-                contents, checks, damagedTables, suspect, storedAt, hold, loss, copyBeforeChange, other);
+                contents, sizes, checks, damagedTables, suspect, storedAt, hold, loss, copyBeforeChange, other);
     }
 
     public BackupId id() {

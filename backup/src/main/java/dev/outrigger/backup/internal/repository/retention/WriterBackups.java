@@ -113,7 +113,10 @@ public final class WriterBackups {
      * @param storedAt when the store received the manifest, if the rule needs that
      */
     public record Summary(
-            BackupContents contents, Optional<Set<TableName>> damagedTables, Optional<Instant> storedAt) {}
+            BackupContents contents,
+            TableSizes sizes,
+            Optional<Set<TableName>> damagedTables,
+            Optional<Instant> storedAt) {}
 
     /**
      * Reads all backups, without the copies of tables that were dropped on purpose.
@@ -138,7 +141,7 @@ public final class WriterBackups {
         listed = entries.stream()
                 .map(entry -> new Listed(entry, versions.apply(entry.id())))
                 .toList();
-        needsTimes = rule.map(RetentionRule::forAdopted)
+        needsTimes = rule.map(RetentionRule::widest)
                 .filter(widest ->
                         widest.calendar().isPresent() || widest.minAge().isPresent())
                 .isPresent();
@@ -263,7 +266,12 @@ public final class WriterBackups {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
         }
         RetentionText text = new RetentionText(context.names().get(), repository.location());
-        return Retention.decide(rule, known()).entrySet().stream()
+        // A list knows the ages only where they tell whether an earlier rule keeps a backup.
+        Map<BackupId, RetentionDecision> decisions =
+                rule.filter(RetentionRule::hasShorterAge).isPresent()
+                        ? Retention.decideWithAge(rule, known())
+                        : Retention.decide(rule, known());
+        return decisions.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, decision -> text.describe(decision.getValue())));
     }
 
@@ -379,7 +387,8 @@ public final class WriterBackups {
 
     private Optional<Summary> readSummary(ManifestBatchReader.Entry manifest, Optional<Instant> stored)
             throws IOException, BadManifestException {
-        Optional<BackupContents> backup = readManifest(manifest).map(BackupContents::of);
+        Optional<Manifest> read = readManifest(manifest);
+        Optional<BackupContents> backup = read.map(BackupContents::of);
         if (backup.isEmpty()) {
             return Optional.empty();
         }
@@ -388,7 +397,7 @@ public final class WriterBackups {
         Optional<Set<TableName>> damaged = verifications.damagedTables(tables, checks(manifest.id()));
         BackupContents contents = backup.get().withTables(tables).sharingWith(lastRead.orElse(backup.get()));
         lastRead = Optional.of(contents);
-        return Optional.of(new Summary(contents, damaged, stored));
+        return Optional.of(new Summary(contents, TableSizes.of(read.orElseThrow()), damaged, stored));
     }
 
     private TableName shared(TableName name) {
@@ -408,6 +417,7 @@ public final class WriterBackups {
         boolean suspect = unverified.isPresent() && isDamaged(unverified.get(), entry.id());
         return Optional.of(new WriterBackup(
                 summary.contents(),
+                summary.sizes(),
                 checks,
                 suspect ? Optional.empty() : summary.damagedTables(),
                 suspect,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.ObjectVersionMap.Key;
+import dev.outrigger.backup.internal.repository.retention.TableSizes;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
@@ -25,7 +26,7 @@ class CatalogCacheTest {
     }
 
     private void put(int number, String tables) {
-        CachedBackup backup = new CachedBackup(ENTRY, tables, Optional.of(""), Optional.empty());
+        CachedBackup backup = new CachedBackup(ENTRY, tables, TableSizes.NEGLIGIBLE, Optional.of(""), Optional.empty());
         assertThat(cache.put(key(number), backup)).isEqualTo(backup);
     }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
-import dev.outrigger.backup.internal.context.RecentAdoption;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.spi.TableName;
@@ -97,14 +96,9 @@ class LineageTest {
                 {"format_version":1,"unstamped_from":"2026-11-21T12:00:00.000Z","processes":[],\
                 "restore_adoption":{"time":"2026-11-21T13:00:00.000Z","newest_backup":"2026-11-20T02:00:00.000Z"},\
                 "last_older":"2026-11-20T02:00:00.000Z","emptied":false,"filled":[],"notice_causes":[],"adoptions":[],"restores":[]}""";
-        Instant end = Instant.parse("2026-11-28T13:00:00Z");
 
         LineageState state = LineageState.decode(sample.getBytes(UTF_8));
 
         assertThat(state.lineage().restoreTimes().times()).containsExactly(Instant.parse("2026-11-21T13:00:00Z"));
-        RestoreAdoption adoption = state.lineage().restoreAdoption().orElseThrow();
-        assertThat(adoption.ifRecent(end.minusMillis(1)))
-                .contains(new RecentAdoption(Optional.of(end), Instant.parse("2026-11-20T02:00:00Z")));
-        assertThat(adoption.ifRecent(end)).isEmpty();
     }
 }

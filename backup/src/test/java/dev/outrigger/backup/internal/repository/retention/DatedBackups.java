@@ -36,6 +36,10 @@ final class DatedBackups {
      *     {@code ~} if its series has damage, and {@code ?} if it has no rule
      */
     static WriterBackup backup(long sequence, Instant requested, Instant stored, String traits) {
+        return backup(sequence, requested, stored, traits, TableSizes.NEGLIGIBLE);
+    }
+
+    static WriterBackup backup(long sequence, Instant requested, Instant stored, String traits, TableSizes sizes) {
         String letters = traits.replaceAll("[^a-z]", "");
         List<TableName> tables = (letters.isEmpty() ? "ab" : letters)
                 .chars()
@@ -46,6 +50,7 @@ final class DatedBackups {
         Optional<RuleName> rule = traits.contains("?") ? Optional.empty() : Optional.of(TestLocation.RULE);
         return new WriterBackup(
                 contents(sequence, requested, rule, tables, traits.contains("%")),
+                sizes,
                 checks(sequence, false, damaged),
                 suspect ? Optional.empty() : Optional.of(damaged ? Set.copyOf(tables) : Set.of()),
                 suspect,

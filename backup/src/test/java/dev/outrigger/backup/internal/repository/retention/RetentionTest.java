@@ -62,6 +62,7 @@ class RetentionTest {
                     .toList();
             backups.add(new WriterBackup(
                     DatedBackups.contents(sequence, Instant.EPOCH, rule, tables, false),
+                    TableSizes.NEGLIGIBLE,
                     DatedBackups.checks(sequence, word.contains("+"), word.contains("!")),
                     damaged.startsWith("*") ? Optional.empty() : Optional.of(damagedTables(word, damaged, tables)),
                     false,

@@ -11,7 +11,6 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,14 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two members of one writer have different settings, and one of them pauses. */
-class ForgottenSettingGuardTest {
+class KeepRecordTest {
 
-    private static final BackupPolicy OF_HOST = POLICY.keepLast(1);
-    private static final ForgottenSettingGuard NONE = ForgottenSettingGuard.unchanged(OF_HOST);
-    private static final ForgottenSettingGuard LAST =
-            new ForgottenSettingGuard(OF_HOST.keepLast(3), OF_HOST, Set.of(KeepSetting.LAST));
-    private static final ForgottenSettingGuard MONTHLY =
-            new ForgottenSettingGuard(OF_HOST.keepMonthly(2), OF_HOST, Set.of(KeepSetting.MONTHLY));
+    private static final BackupPolicy NONE = POLICY.keepLast(1);
+    private static final BackupPolicy LAST = NONE.keepLast(3);
+    private static final BackupPolicy MONTHLY = NONE.keepMonthly(2);
 
     private TestLocation location;
 
@@ -39,10 +35,13 @@ class ForgottenSettingGuardTest {
     void theLoserOfARaceAddsItsValueToThatOfTheWinner() throws Exception {
         expire(MONTHLY, pausedBefore(Operation.PUT_IF_ABSENT, "~keep~", () -> expire(LAST, location.store)));
 
-        assertThat(NONE.forgotten(
-                        location.repository(location.store), location.context().writer()))
-                .extracting(ForgottenSettingGuard.Forgotten::recorded)
-                .containsExactly("3", "2");
+        assertThat(KeepRecord.read(
+                                location.repository(location.store),
+                                location.context().writer(),
+                                NONE)
+                        .widest()
+                        .map(RetentionRule::describeSettings))
+                .contains("backup-keep-last=3, backup-keep-monthly=2");
     }
 
     @Test
@@ -79,13 +78,13 @@ class ForgottenSettingGuardTest {
         assertThat(location.names()).isEmpty();
     }
 
-    private Object expire(ForgottenSettingGuard settings, MemoryStore store) throws IOException {
+    private Object expire(BackupPolicy policy, MemoryStore store) throws IOException {
         return new BackupExpiration(
                         location.context(),
                         location.repository(store),
                         new RecordingControl(),
                         new BackupSummaryCache())
-                .run(settings);
+                .run(policy);
     }
 
     /** Returns a store that lets others act before the first such operation. */

@@ -12,26 +12,23 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.task.TaskOptions;
-import dev.outrigger.task.TaskRequest;
-import dev.outrigger.task.TaskResult;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node starts without a setting that has kept backups so far. */
+/** A node starts with a rule that keeps less than an earlier one, by a slip or on purpose. */
 @Tag("integration")
-class ForgottenKeepSettingTest {
+class StricterRuleTest {
 
     private static final BackupPolicy KEEP_ONE = BackupPolicy.at(TEST_LOCATION).keepLast(1);
     private static final ObjectName FIRST_RECORD = new ObjectName("node-1~keep~default~000000000001.json");
@@ -69,196 +66,134 @@ class ForgottenKeepSettingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"last=3", "for=1000d", "daily=3", "weekly=3", "monthly=3", "yearly=3"})
-    void theRecordedValueKeepsTheBackupsUntilTheSettingIsNone(String line) throws Exception {
-        String name = "keep-" + line.split("=", 2)[0];
-        ofHost = KEEP_ONE.keepDaily(1); // Some rule remains, whichever setting is none.
-        start("keep-" + line);
+    @CsvSource({
+        "keep-last=3, keep-last=1",
+        "keep-for=1000d, keep-for=1d",
+        "keep-daily=3, keep-daily=1",
+        "keep-weekly=3, keep-weekly=none",
+        "keep-monthly=12, keep-monthly=1",
+        "keep-yearly=3, paused=false"
+    })
+    void theEarlierValueKeepsTheBackupsUntilTheOperatorAcceptsTheNewOne(String earlier, String slip) throws Exception {
+        start(earlier);
         backUpInThreeYears();
 
-        start();
+        start(slip);
         assertThat(host.operator.listed("retention")).containsOnlyKeys("b1", "b2", "b3");
-        assertThat(host.operator.listed("retention").values()).noneMatch(text -> text.endsWith("may delete it"));
+        assertThat(host.operator.listed("retention").get("b2"))
+                .startsWith("stays: the retention rule has become stricter, and an earlier one keeps it: backup-"
+                        + earlier);
         assertThat(host.operator.upkeep())
                 .contains(
-                        "started without backup-" + name, "backup-keep-" + line + " again", "backup-" + name + "=none");
+                        "the node has had backup-" + earlier + " before",
+                        "backups b2, b1,",
+                        "POST /api/v1/acknowledgements with {\"reasons\":[\"stricter-rule\"],\"location\":\""
+                                + TEST_LOCATION + "\"}");
 
-        start("keep-" + line);
+        start(earlier);
         assertThat(host.operator.upkeep()).isEmpty();
 
-        start(name + "=none");
+        start(slip);
+        assertThat(host.operator.acknowledge("stricter-rule"))
+                .singleElement()
+                .asString()
+                .contains("b2, b1");
         assertThat(host.backups()).containsOnly("b3");
         assertThat(host.operator.upkeep()).isEmpty();
     }
 
     @Test
-    void aSettingThatWasNoneMayBeRemoved() throws Exception {
-        start("keep-monthly=12");
-        start("keep-monthly=none");
-        start();
-        assertThat(host.operator.upkeep()).isEmpty();
-        backUpInThreeYears();
-        assertThat(host.backups()).containsOnly("b3");
-    }
-
-    @Test
-    void aLowerValueAndAChangeOfTheHostTakeEffect() throws Exception {
+    void aLowerValueInTheCodeOfTheHostIsAStricterRuleToo() throws Exception {
         ofHost = KEEP_ONE.keepLast(3);
-        start("keep-yearly=3");
+        start();
         backUpInThreeYears();
-        start("keep-yearly=2");
-        assertThat(host.backups()).hasSize(3);
 
         ofHost = KEEP_ONE;
-        start("keep-yearly=2");
-        assertThat(host.backups()).containsOnly("b2", "b3");
-        assertThat(host.operator.upkeep()).isEmpty();
+        start();
+
+        assertThat(host.backups()).hasSize(3);
+        assertThat(host.operator.upkeep())
+                .contains("it is backup-keep-last=1, and the node has had backup-keep-last=3 before");
     }
 
     @Test
-    void aRecordOnlyKeeps() throws Exception {
-        ofHost = KEEP_ONE.keepLast(3);
-        start("keep-last=1");
-        start();
-        backUpInThreeYears();
-        assertThat(host.backups()).hasSize(3);
-        assertThat(host.operator.upkeep())
-                .contains("once with backup-keep-last=3 to return to the value in the host's code");
-
+    void theRecordKeepsTheWidestOfSeveralRules() throws Exception {
+        start("keep-last=2");
         start("keep-last=3");
+        start("keep-last=2");
         start();
-        assertThat(host.operator.upkeep()).isEmpty();
-
-        ofHost = KEEP_ONE;
-        start();
-        assertThat(host.backups()).as("the host's code decides again").containsOnly("b3");
-        assertThat(host.operator.upkeep()).isEmpty();
-    }
-
-    @Test
-    void aNoneThatWasRemovedDoesNotComeBack() throws Exception {
-        start("keep-last=none", "keep-monthly=12");
-        start("keep-monthly=12");
-        start("keep-monthly=none");
         backUpInThreeYears();
-        assertThat(host.backups()).containsOnly("b3");
-        assertThat(host.operator.upkeep()).isEmpty();
-    }
-
-    @Test
-    void aSettingOfTheSidecarThatTheHostPassesOnInCodeIsRecordedToo() throws Exception {
-        startPassingOn(builder -> builder.policy(KEEP_ONE.keepYearly(3)), "keep-yearly=3");
-        backUpInThreeYears();
-        start();
-        assertThat(host.backups()).hasSize(3);
-        assertThat(host.operator.upkeep()).contains("backup-keep-yearly=3 again");
-    }
-
-    @Test
-    void aNoneThatTheHostPassesOnInCodeIsRecordedToo() throws Exception {
-        startPassingOn(builder -> builder.policy(BackupPolicy.at(TEST_LOCATION)), "keep-last=none");
-        backUpInThreeYears();
-        start();
-        assertThat(host.backups()).hasSize(3);
-        assertThat(host.operator.upkeep()).contains("backup-keep-last=none again");
-    }
-
-    @Test
-    void aNoneThatChangesNothingInTheHostMayBeRemoved() throws Exception {
-        startPassingOn(builder -> builder.policy(KEEP_ONE), "keep-monthly=none", "time-zone=UTC");
-        start();
-        assertThat(host.operator.upkeep()).isEmpty();
-    }
-
-    @Test
-    void aCleanupBeforeTheSidecarStartsLeavesTheRecord() throws Exception {
-        startPassingOn(builder -> builder.policy(KEEP_ONE.keepYearly(3)), "keep-yearly=3");
-        backUpInThreeYears();
-
-        cleanUpBeforeTheSidecar(KEEP_ONE.keepYearly(3), "keep-yearly=3");
-        start();
 
         assertThat(host.backups()).hasSize(3);
     }
 
     @Test
-    void aSidecarThatStartsAfterTheFirstCleanupRecordsItsSettingsAtOnce() throws Exception {
-        ofHost = BackupPolicy.at(TEST_LOCATION);
-        start();
-        backUpInThreeYears();
-
-        cleanUpBeforeTheSidecar(KEEP_ONE.keepYearly(3), "keep-yearly=3");
-        host.node.sidecar.start();
-        host.operator.awaitIdle();
-        ofHost = KEEP_ONE;
-        start();
-
-        assertThat(host.backups()).hasSize(3);
-    }
-
-    @Test
-    void aSettingForAnotherLocationDoesNotReplaceTheRecordedOne() throws Exception {
-        BackupPolicy other = BackupPolicy.at("s3://bucket/other").keepLast(1);
-        startPassingOn(
-                builder -> builder.policy(KEEP_ONE.keepYearly(3)).policy(other),
-                "location=" + TEST_LOCATION,
-                "keep-yearly=3");
-        backUpInThreeYears();
-
-        startPassingOn(
-                builder -> builder.policy(KEEP_ONE).policy(other.keepYearly(1)),
-                "location=" + other.location(),
-                "keep-yearly=1");
-
-        assertThat(host.backups()).hasSize(3);
-    }
-
-    /** Starts a host that reads the settings itself, and gives them only to its sidecar. */
-    private void startPassingOn(UnaryOperator<BackupsBuilder> code, String... lines) throws Exception {
-        host.close();
-        host.node
-                .install(new TestSidecar().settings(settings(lines)), code)
-                .sidecar
-                .start();
-        host.operator.awaitIdle();
-    }
-
-    private void cleanUpBeforeTheSidecar(BackupPolicy policy, String setting) throws Exception {
-        host.close();
-        host.node.install(
-                new TestSidecar().settings(settings(setting)),
-                builder -> builder.policy(policy)
-                        .startedByHost()
-                        .task("compact", TaskOptions.defaults(), task -> TaskResult.none()));
-        host.node.backups.start();
-        host.node.clock.advance(Duration.ofHours(2));
-        host.node.backups.enqueue(TaskRequest.of("compact", "")); // Makes the queue look at the clock.
-        host.operator.awaitIdle();
-    }
-
-    @Test
-    void aNodeThatHasLostItsWholePolicyIsDegraded() throws Exception {
-        host.start(builder -> builder.settings(settings("keep-daily=7", "at=02:00")));
-        host.start(builder -> builder);
-        assertThat(host.operator.upkeep())
-                .contains("backup-keep-daily=7 again", "also set backup-location=s3://bucket, and the schedule");
-    }
-
-    @Test
-    void aForgottenNoneThatHasKeptAllBackupsStillDoes() throws Exception {
+    void aRuleAfterNoneIsStricter() throws Exception {
         start("keep-last=none");
         backUpInThreeYears();
+
         start();
-        assertThat(host.backups()).hasSize(3);
-        assertThat(host.operator.upkeep()).contains("backup-keep-last=none again");
+
+        assertThat(host.operator.listed("retention").get("b1")).contains("an earlier one keeps all backups");
+        assertThat(host.operator.upkeep()).contains("the node has had no keep setting before");
+        host.operator.acknowledge("stricter-rule");
+        assertThat(host.backups()).containsOnly("b3");
     }
 
     @Test
-    void aNodeThatHasLostItsOnlySettingIsDegraded() throws Exception {
-        ofHost = BackupPolicy.at(TEST_LOCATION);
-        start("keep-daily=7");
+    void aWiderRuleAppliesAtOnceAndFailsNoCheck() throws Exception {
         start();
-        assertThat(host.operator.upkeep()).contains("backup-keep-daily=7 again");
+        start("keep-last=2");
+        backUpInThreeYears();
+
+        assertThat(host.backups()).containsOnly("b2", "b3");
+        assertThat(host.operator.upkeep()).isEmpty();
+        assertThat(host.node.get("/acknowledgements")).contains("\"findings\":[]");
+    }
+
+    @Test
+    void aStricterRuleThatKeepsNothingYetFailsNoCheckAndCanBeAcceptedEarly() throws Exception {
+        start("keep-last=3");
+        start();
+
+        assertThat(host.operator.upkeep()).isEmpty();
+        assertThat(host.node.get("/acknowledgements")).contains("\"reason\":\"stricter-rule\"");
+        assertThat(host.operator.acknowledge("stricter-rule")).hasSize(1);
+        backUpInThreeYears();
+        assertThat(host.backups()).containsOnly("b3");
+    }
+
+    @Test
+    void aRarerScheduleIsAStricterRule() throws Exception {
+        start("keep-for=1000d", "every=250d");
+        start("keep-for=1000d", "every=1000d");
+
+        assertThat(host.operator.acknowledge("stricter-rule"))
+                .singleElement()
+                .asString()
+                .contains("has had a more frequent schedule before");
+    }
+
+    @Test
+    void anotherSpellingOfTheZoneIsNoOtherRule() throws Exception {
+        start("keep-daily=3");
+        start("keep-daily=3", "time-zone=Etc/UTC");
+
+        assertThat(host.operator.acknowledge("stricter-rule")).isEmpty();
+        assertThat(records()).hasSize(1);
+    }
+
+    @Test
+    void thePreviewSaysWhatAnAcknowledgementWouldDelete() throws Exception {
+        start("keep-last=3");
+        backUpInThreeYears();
+
+        assertThat(host.node.get("/retention?keep_last=1"))
+                .contains(
+                        "\"delete_count\":0",
+                        "It would delete 2 more once you have acknowledged the stricter rule",
+                        "an earlier one keeps it");
+        assertThat(records()).hasSize(1);
     }
 
     @Test
@@ -288,8 +223,9 @@ class ForgottenKeepSettingTest {
         host.node.clock.advance(Duration.ofHours(7));
         host.operator.backUp("next-day-utc");
         assertThat(host.operator.listed("retention").get("before-midnight"))
-                .isEqualTo("stays: backup-keep-daily=2 (2026-11-21) in the recorded time zone Asia/Tokyo");
-        assertThat(host.operator.upkeep()).contains("backup-time-zone=Asia/Tokyo again");
+                .contains("an earlier one keeps it: backup-keep-daily=2 (2026-11-21) in the time zone Asia/Tokyo");
+        assertThat(host.operator.upkeep())
+                .contains("has had backup-time-zone=Asia/Tokyo before", "backup before-midnight,");
     }
 
     @Test
@@ -299,6 +235,8 @@ class ForgottenKeepSettingTest {
         host.close();
         TestFiles.remove(directory.resolve("ops"));
         start();
+        host.node.delete("/replacement");
+        host.operator.run("/gc");
         assertThat(host.backups()).hasSize(3);
     }
 
@@ -307,30 +245,29 @@ class ForgottenKeepSettingTest {
         start();
         start("keep-monthly=6", "paused=true");
         start("keep-monthly=none");
-        assertThat(records()).isEmpty();
+        assertThat(records()).hasSize(1);
 
         start("keep-monthly=12");
         backUpInThreeYears();
         start("keep-monthly=12");
-        assertThat(records()).hasSize(1);
+        start();
+        assertThat(records()).hasSize(2);
     }
 
     @Test
     void nothingIsDeletedBeforeTheRecordIsWritten() throws Exception {
-        ofHost = BackupPolicy.at(TEST_LOCATION);
-        start();
+        start("paused=true");
         backUpInThreeYears();
         host.node.store().setHook(StoreHooks.failing(MemoryStore.Operation.PUT_IF_ABSENT, FIRST_RECORD.value()));
         start("keep-last=2");
         assertThat(host.backups()).hasSize(3);
     }
 
-    /** The sample of format version 1. */
     @Test
     void theRecordHasItsFormat() throws Exception {
         String sample = """
-                {"format_version":1,"settings":{"backup-keep-last":"none","backup-keep-for":"36h","backup-keep-daily":"7",\
-                "backup-keep-weekly":"4","backup-keep-monthly":"12","backup-keep-yearly":"3","backup-time-zone":"Europe/Berlin"}}""";
+                {"format_version":2,"widest":{"last":0,"scheduled":1,"for":"PT36H","calendar":{"daily":7,"weekly":4,\
+                "monthly":12,"yearly":3,"time_zones":["Europe/Berlin"]}},"accepted_sizes":{}}""";
         start(
                 "keep-last=none",
                 "keep-for=PT36H",
@@ -345,8 +282,10 @@ class ForgottenKeepSettingTest {
                 .isEqualTo(sample);
 
         start();
-        assertThat(host.operator.upkeep())
-                .contains("for=36h", "daily=7", "weekly=4", "monthly=12", "yearly=3", "zone=Europe/Berlin");
+        assertThat(host.operator.acknowledge("stricter-rule"))
+                .singleElement()
+                .asString()
+                .contains("for=36h", "daily=7", "weekly=4", "monthly=12", "yearly=3");
     }
 
     @ParameterizedTest
@@ -355,6 +294,8 @@ class ForgottenKeepSettingTest {
                 "",
                 "{\"format_version\":1}",
                 "{\"format_version\":2,\"settings\":{}}",
+                "{\"format_version\":3,\"widest\":null,\"accepted_sizes\":{}}",
+                "{\"format_version\":2,\"widest\":{},\"accepted_sizes\":{}}",
                 "{\"format_version\":1,\"settings\":{\"backup-keep-hourly\":\"3\"}}",
                 "{\"format_version\":1,\"settings\":{\"backup-keep-last\":\"-1\"}}",
                 "{\"format_version\":1,\"settings\":{\"backup-time-zone\":\"Mars\"}}"
